@@ -21,36 +21,37 @@ const (
 // Resource is one resource of a state.
 type Resource struct {
 	apitype.ResourceV3
-	// newer are fields that a newer CLI writes than this program knows. An import needs them again.
-	newer map[string]json.RawMessage
+	// text is what it was read from. An import needs the fields again that only a newer CLI knows.
+	text []byte
 }
 
 // UnmarshalJSON implements json.Unmarshaler.
 func (r *Resource) UnmarshalJSON(text []byte) error {
-	if err := json.Unmarshal(text, &r.ResourceV3); err != nil {
-		return err
-	}
-	if err := json.Unmarshal(text, &r.newer); err != nil {
-		return err
-	}
-	for _, field := range reflect.VisibleFields(reflect.TypeFor[apitype.ResourceV3]()) {
-		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
-		delete(r.newer, name)
-	}
-	return nil
+	r.text = slices.Clone(text)
+	return json.Unmarshal(text, &r.ResourceV3)
 }
 
 // MarshalJSON implements json.Marshaler.
 func (r Resource) MarshalJSON() ([]byte, error) {
 	text, err := json.Marshal(r.ResourceV3)
-	if err != nil || len(r.newer) == 0 {
+	if err != nil || r.text == nil {
 		return text, err
 	}
-	var known map[string]any
-	if err := json.Unmarshal(text, &known); err != nil {
+	var fields map[string]json.RawMessage
+	if err := json.Unmarshal(r.text, &fields); err != nil {
 		return nil, err
 	}
-	return json.Marshal(with(r.newer, known))
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[apitype.ResourceV3]()) {
+		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+		delete(fields, name)
+	}
+	if len(fields) == 0 {
+		return text, nil
+	}
+	if err := json.Unmarshal(text, &fields); err != nil {
+		return nil, err
+	}
+	return json.Marshal(fields)
 }
 
 // Name returns the resource's name, the last part of its URN.

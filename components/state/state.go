@@ -15,8 +15,8 @@ type State struct {
 	// Pending are the operations that had begun when the last command was cut off.
 	Pending []Operation
 
-	// export and deployment are the fields around both, which an import needs as they were.
-	export, deployment map[string]json.RawMessage
+	// export is what it was read from. An import needs the fields around both as they were.
+	export []byte
 }
 
 // Operation is something that was being done with a resource.
@@ -37,36 +37,35 @@ func (s *State) Creating() []Resource {
 	return found
 }
 
-// The fields of a deployment that State has: those of apitype.DeploymentV3.
-const (
-	resourcesField = "resources"
-	pendingField   = "pending_operations"
-)
-
 // Parse reads what `pulumi stack export` prints. Its error quotes nothing of the state, which may hold secrets.
 func Parse(export []byte) (*State, error) {
-	var s State
-	err := json.Unmarshal(export, &s.export)
-	if err == nil {
-		err = json.Unmarshal(s.export["deployment"], &s.deployment)
+	// A state has megabytes, and nearly every command reads it: what only an import needs is left to MarshalJSON.
+	var read struct {
+		Deployment *struct {
+			Resources Resources   `json:"resources"`
+			Pending   []Operation `json:"pending_operations"`
+		} `json:"deployment"`
 	}
-	if resources, ok := s.deployment[resourcesField]; ok && err == nil {
-		err = json.Unmarshal(resources, &s.Resources)
-	}
-	if pending, ok := s.deployment[pendingField]; ok && err == nil {
-		err = json.Unmarshal(pending, &s.Pending)
-	}
-	if err != nil || s.deployment == nil {
+	if json.Unmarshal(export, &read) != nil || read.Deployment == nil {
 		return nil, errors.New("pulumi stack export printed no state that this program knows; is .bin/pulumi " +
 			"another version? run: make tools")
 	}
-	return &s, nil
+	return &State{Resources: read.Deployment.Resources, Pending: read.Deployment.Pending, export: export}, nil
 }
 
 // MarshalJSON returns the state as `pulumi stack import` takes it.
 func (s *State) MarshalJSON() ([]byte, error) {
-	return json.Marshal(with(s.export, map[string]any{
-		"deployment": with(s.deployment, map[string]any{resourcesField: s.Resources, pendingField: s.Pending}),
+	var export, deployment map[string]json.RawMessage
+	if s.export != nil {
+		if err := json.Unmarshal(s.export, &export); err != nil {
+			return nil, err
+		}
+		if err := json.Unmarshal(export["deployment"], &deployment); err != nil {
+			return nil, err
+		}
+	}
+	return json.Marshal(with(export, map[string]any{
+		"deployment": with(deployment, map[string]any{"resources": s.Resources, "pending_operations": s.Pending}),
 	}))
 }
 
