@@ -1,7 +1,8 @@
 # Every command of the project. `make help` lists them. What they do stands in cmd/infra (.bin/infra --help) and in the simulator.
 SHELL       := bash
 .SHELLFLAGS := -euo pipefail -c
-MAKEFLAGS   += --no-print-directory
+# Make would try each of its own rules on each source, which takes a quarter of a second.
+MAKEFLAGS   += --no-print-directory --no-builtin-rules
 # As Pulumi compiles, or the cloud SDKs would be compiled twice; and without the revision, or each commit would link the program anew.
 export GOFLAGS := -trimpath -buildvcs=false
 # infra finds a stack's backend in backends.yaml, whatever this shell works on.
