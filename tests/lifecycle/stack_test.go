@@ -98,7 +98,10 @@ func run(m *testing.M) int {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
-	if cli, err = sandbox.CLI(repository, ".", folder); err != nil {
+	if cli, err = sandbox.CLI(repository, ".", folder); err == nil {
+		err = listModulesOnce(folder)
+	}
+	if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
@@ -134,6 +137,23 @@ func describeModules() error {
 		return fmt.Errorf("go list -m all: %w: %s", err, out)
 	}
 	return nil
+}
+
+// listModulesOnce puts a go beside the CLI that repeats its first answer to the language host, which has the modules of
+// the repository listed for each preview and update: a tenth of their processor time.
+func listModulesOnce(folder string) error {
+	real, err := exec.LookPath("go")
+	if err != nil {
+		return err
+	}
+	script := fmt.Sprintf(`#!/bin/sh
+go='%s' answer='%s'
+[ "$1 $2 $3" = 'list -m -json' ] && [ . -ef '%s' ] || exec "$go" "$@"
+answer=$answer-$#
+[ -e "$answer" ] || { "$go" "$@" >"$answer.$$" && mv "$answer.$$" "$answer"; } || exit
+exec cat "$answer"
+`, real, filepath.Join(folder, "modules"), repository)
+	return os.WriteFile(filepath.Join(folder, "go"), []byte(script), 0o700)
 }
 
 // lookAtSources lets the go command know of the files that the CLI, the simulator and make read: it repeats a test if a
