@@ -93,14 +93,19 @@ gcp-backend: infra ## Print the commands that make the same on Google Cloud. STA
 cost: infra ## Show what a stack costs per month at list price. STACK= PROVIDER= FORMAT=markdown
 	@$(INFRA) cost --stack '$(STACK)' --provider '$(PROVIDER)' --format '$(or $(FORMAT),text)'
 ##@ Development
+# The other packages run beside the lifecycle tests: first those of WAITING, which mostly wait for simulated nodes, then those that
+# compute, which give way. More at a time would be slower, since a simulated cluster takes processor time for as long as it runs.
 # Collecting garbage less often takes a quarter off the tests and their linking. For compiling the SDKs it would take too much memory.
-# The tests of WAITING mostly wait for simulated nodes, so more of them run at a time. The others link the SDKs, with gigabytes each.
 WAITING := ./tests/nodes ./cmd/infra ./operate/... ./simulator/nodes/...
+GO_TEST := env -u MAKEFLAGS GOGC=400 go test
 test: tools simulator infra plugin build ## Run every test
-	@status=0; export GOGC=400; go test $$(go list ./... | grep -vxF "$$(go list $(WAITING) ./tests/lifecycle)") || status=1; \
-	go test -p $$(($$(getconf _NPROCESSORS_ONLN) + 3)) $(WAITING) || status=1; \
-	for tool in charts kubernetes versions; do go test -C tools/$$tool ./... || status=1; done; \
-	go test -v -timeout 50m $(ARGS) ./tests/lifecycle || status=1; exit $$status
+	@$(MAKE) --keep-going --jobs 2 .test-lifecycle .test-packages
+.PHONY: .test-lifecycle .test-packages .clouds
+.test-lifecycle: ; @$(GO_TEST) -v -timeout 50m $(ARGS) ./tests/lifecycle
+.test-packages:
+	@status=0; $(GO_TEST) -timeout 30m -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(WAITING) || status=1; \
+	nice -n 3 $(GO_TEST) -timeout 30m $$(go list ./... | grep -vxF "$$(go list $(WAITING) ./tests/lifecycle)") || status=1; \
+	for tool in charts kubernetes versions; do $(GO_TEST) -C tools/$$tool ./... || status=1; done; exit $$status
 test-long: tools simulator infra plugin ## Run the tests of many minutes: every procedure for running clusters, upgrades, every edit of a running stack
 	@LONG_TESTS=1 go test -v -count=1 -timeout 4h ./tests/lifecycle -run '^Test(Long|ControlPlanesByOneCommand$$|FormerLayouts$$|Repair$$)'
 record-layout: tools simulator infra ## Record what this version leaves running, before a release, for the tests of later ones. LAYOUT=2026-12
