@@ -1,6 +1,7 @@
 package state
 
 import (
+	"bytes"
 	"encoding/json"
 	"reflect"
 	"slices"
@@ -21,37 +22,42 @@ const (
 // Resource is one resource of a state.
 type Resource struct {
 	apitype.ResourceV3
-	// text is what it was read from. An import needs the fields again that only a newer CLI knows.
-	text []byte
+	// newer are fields that a newer CLI writes than this program knows. An import needs them again.
+	newer map[string]json.RawMessage
 }
 
 // UnmarshalJSON implements json.Unmarshaler.
 func (r *Resource) UnmarshalJSON(text []byte) error {
-	r.text = slices.Clone(text)
-	return json.Unmarshal(text, &r.ResourceV3)
+	// Mostly there are no newer fields, and to look for them would take as long again.
+	known := json.NewDecoder(bytes.NewReader(text))
+	known.DisallowUnknownFields()
+	if known.Decode(&r.ResourceV3) == nil {
+		return nil
+	}
+	if err := json.Unmarshal(text, &r.ResourceV3); err != nil {
+		return err
+	}
+	if err := json.Unmarshal(text, &r.newer); err != nil {
+		return err
+	}
+	for _, field := range reflect.VisibleFields(reflect.TypeFor[apitype.ResourceV3]()) {
+		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
+		delete(r.newer, name)
+	}
+	return nil
 }
 
 // MarshalJSON implements json.Marshaler.
 func (r Resource) MarshalJSON() ([]byte, error) {
 	text, err := json.Marshal(r.ResourceV3)
-	if err != nil || r.text == nil {
+	if err != nil || len(r.newer) == 0 {
 		return text, err
 	}
-	var fields map[string]json.RawMessage
-	if err := json.Unmarshal(r.text, &fields); err != nil {
+	var known map[string]any
+	if err := json.Unmarshal(text, &known); err != nil {
 		return nil, err
 	}
-	for _, field := range reflect.VisibleFields(reflect.TypeFor[apitype.ResourceV3]()) {
-		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
-		delete(fields, name)
-	}
-	if len(fields) == 0 {
-		return text, nil
-	}
-	if err := json.Unmarshal(text, &fields); err != nil {
-		return nil, err
-	}
-	return json.Marshal(fields)
+	return json.Marshal(with(r.newer, known))
 }
 
 // Name returns the resource's name, the last part of its URN.
