@@ -173,6 +173,24 @@ func TestEveryPlatformHasAChecksum(t *testing.T) {
 	assert.Equal(t, wanted, slices.Sorted(slices.Values(files)), "run: make versions")
 }
 
+// TestTheHostSharesLibraries: the first build compiles what the language host and the program both need once, if they
+// need the same version of it. These are the libraries that gRPC is made of.
+func TestTheHostSharesLibraries(t *testing.T) {
+	libraries := regexp.MustCompile(`(?m)^\t(google\.golang\.org/(?:grpc|protobuf|genproto/googleapis/rpc)|golang\.org/x/(?:net|sys|text)) (\S+)`)
+	versions := func(file string) (all []string) {
+		text, err := os.ReadFile(file)
+		require.NoError(t, err)
+		for _, found := range libraries.FindAllStringSubmatch(string(text), -1) {
+			all = append(all, found[1]+"@"+found[2])
+		}
+		return all
+	}
+	wanted := versions("../go.mod")
+	require.Len(t, wanted, 6)
+	assert.ElementsMatch(t, wanted, versions("pulumi-language-go/go.mod"), "run: go get -C tools/pulumi-language-go %s",
+		strings.Join(wanted, " "))
+}
+
 // TestCompilingSaysWhatFails passes on what the compiler says, and its exit code.
 func TestCompilingSaysWhatFails(t *testing.T) {
 	t.Parallel()
