@@ -29,7 +29,7 @@ kubeconfig talosconfig: COMMENT = $(if $(TTL),--ttl '$(TTL)') $(if $(FOR),--for 
 kubeconfig: COMMENT += $(if $(LOGIN),--login)
 upgrade apply renew repair replace-machines rotate: DAY_TWO = $(if $(TALOS),--talos '$(TALOS)') $(if $(KUBERNETES),--kubernetes '$(KUBERNETES)') $(if $(CLUSTER),--cluster '$(CLUSTER)') $(if $(MACHINE),--machine '$(MACHINE)') $(if $(REBOOT),--reboot) $(if $(DRY_RUN),--dry-run)
 ##@ On the simulator: no account, nothing configured
-demo: tools simulator $(BIN)/inferadb$(FIRST) ## Bring a stack up on the simulator, check it, destroy it. STACK=production PROVIDER= KEEP=1 LATENCY=1
+demo: tools .clouds $(BIN)/inferadb$(FIRST) ## Bring a stack up on the simulator, check it, destroy it. STACK=production PROVIDER= KEEP=1 LATENCY=1
 	@$(BIN)/simulator/simulator demo $(DEMO) $(if $(KEEP),--keep) --latency '$(LATENCY)'
 preview-simulated: tools simulator infra build ## Show what a pull request would. STACK=production PROVIDER= SUMMARY=comment.md
 	@$(INFRA) preview-simulated $(DEMO) $(COMMENT)
@@ -147,8 +147,9 @@ build: $(BIN)/inferadb ## Compile the program if it changed (minutes the first t
 policy: $(BIN)/pulumi-analyzer-policy-inferadb ## Build the policy pack, which previews and ups run
 infra: $(BIN)/infra ## Build the command behind the targets: .bin/infra --help
 plugin: $(BIN)/pulumi-resource-inferadb $(BIN)/pulumi-language-yaml ## Build the plugin for programs in other languages (docs/component.md), and what runs YAML programs
-simulator: $(BIN)/simulator/simulator policy ## Build the simulator, in a folder of its own: whoever has it on PATH talks to it
-	@$(BIN)/simulator/simulator link
+simulator: .clouds $(BIN)/simulator/simulator-serve ## Build the simulator, in a folder of its own: whoever has it on PATH talks to it
+.PHONY: .clouds
+.clouds: $(BIN)/simulator/simulator policy ; @$< link
 tools: $(BIN)/.tools ## Find, download or build the Pulumi CLI, and build its Go language host. TOOLS=source builds both
 	@test -x $(BIN)/pulumi || tools/tools.sh
 clean: ## Remove what was built and the demos; keeps .state, .pulumi-home and written kubeconfigs
@@ -162,6 +163,7 @@ $(BIN)/pulumi-analyzer-policy-inferadb: $(SOURCES) ; $(COMPILE) ./policy
 $(BIN)/infra: $(SOURCES) ; $(COMPILE) ./cmd/infra
 $(BIN)/pulumi-resource-inferadb: $(SOURCES) ; $(COMPILE) ./cmd/pulumi-resource-inferadb
 $(BIN)/simulator/simulator: $(SOURCES) ; $(COMPILE) ./simulator/cmd/simulator
+$(BIN)/simulator/simulator-serve: $(SOURCES) ; $(COMPILE) ./simulator/cmd/serve
 $(BIN)/.tools: tools/tools.sh tools/pulumi/checksums.txt $(wildcard tools/pulumi*/go.*)
 	@tools/tools.sh && touch $@
 $(BIN)/misspell: tools/golangci-lint/go.mod ; go build -C tools/golangci-lint -o $@ github.com/golangci/misspell/cmd/misspell

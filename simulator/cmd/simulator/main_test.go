@@ -22,3 +22,7 @@ func TestTheDemoGivesRolesWithLaterVersionsToo(t *testing.T) {
 		assert.Equal(t, want, changesPods(version), version)
 	}
 }
+
+func TestServeNamesWhatIsNotBuilt(t *testing.T) {
+	assert.ErrorContains(t, run("simulator", []string{"serve"}), "simulator-serve: no such file or directory; run: make simulator")
+}

@@ -1,56 +1,28 @@
 package main
 
 import (
-	"context"
 	"errors"
-	"flag"
 	"fmt"
 	"maps"
 	"os"
-	"os/signal"
+	"path/filepath"
 	"slices"
 	"syscall"
-	"time"
 
-	"github.com/inferadb/infra/simulator"
 	"github.com/inferadb/infra/simulator/network"
-	"github.com/inferadb/infra/simulator/nodes"
 	"github.com/inferadb/infra/simulator/store"
 	"github.com/inferadb/infra/simulator/talos"
 )
 
-// settleLimit is how long the line for the shell waits for a cluster that does not come to rest.
-const settleLimit = 30 * time.Second
-
-// serveNodes serves the nodes' APIs until a signal ends it. It prints the line that connects a shell to them once the
-// clusters run: a command that came earlier would find no leader and no pods.
+// serveNodes hands this process over to simulator/cmd/serve, which make builds beside this binary.
 func serveNodes(arguments []string) error {
-	var options nodes.Options
-	if _, err := parse("serve", arguments, func(flags *flag.FlagSet) {
-		flags.StringVar(&options.Proxy, "listen", "127.0.0.1:0", "where the proxy listens")
-		flags.DurationVar(&options.Patience, "patience", 0, "how long the proxy waits for a machine that is away")
-		flags.DurationVar(&options.Reboot, "reboot", 2*time.Second, "how long a machine is away when it reboots")
-		flags.DurationVar(&options.Retry, "retry", time.Second, "how long new members of etcd are learners")
-	}); err != nil {
-		return err
-	}
-	journal, err := simulator.Open()
+	self, err := os.Executable()
 	if err != nil {
 		return err
 	}
-	ctx, cancel := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer cancel()
-	options.Journal, options.Network, options.Log = journal, simulator.Clouds(journal).Network, os.Stderr
-	daemon, err := nodes.Start(options)
-	if err != nil {
-		return err
-	}
-	limited, stop := context.WithTimeout(ctx, settleLimit)
-	defer stop()
-	daemon.Settle(limited)
-	fmt.Printf("export HTTPS_PROXY=%s\n", daemon.Proxy())
-	<-ctx.Done()
-	return daemon.Close()
+	server := filepath.Join(filepath.Dir(self), "simulator-serve")
+	err = syscall.Exec(server, append([]string{server}, arguments...), os.Environ())
+	return fmt.Errorf("serve: %s: %w; run: make simulator", server, err)
 }
 
 // setFault gives a machine a fault, which takes effect where a daemon serves the machine.
