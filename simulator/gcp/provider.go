@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"unicode/utf8"
 
 	"github.com/inferadb/infra/simulator/schema"
 	"github.com/inferadb/infra/simulator/store"
@@ -103,17 +104,23 @@ var functions = map[string]schema.Invoke{
 	"gcp:compute/getRegionInstanceGroup:getRegionInstanceGroup": lookUpGroup,
 }
 
+// The lengths are not in the expressions, which would then take a third of the start of each plugin to compile.
 // https://cloud.google.com/compute/docs/labeling-resources#requirements
 var (
-	labelKey   = regexp.MustCompile(`^[\p{Ll}\p{Lo}][\p{Ll}\p{Lo}\p{N}_-]{0,62}$`)
-	labelValue = regexp.MustCompile(`^[\p{Ll}\p{Lo}\p{N}_-]{0,63}$`)
+	labelKey   = regexp.MustCompile(`^[\p{Ll}\p{Lo}][\p{Ll}\p{Lo}\p{N}_-]*$`)
+	labelValue = regexp.MustCompile(`^[\p{Ll}\p{Lo}\p{N}_-]*$`)
 )
+
+func isLabel(key, value string) bool {
+	return labelKey.MatchString(key) && labelValue.MatchString(value) &&
+		max(utf8.RuneCountInString(key), utf8.RuneCountInString(value)) <= 63
+}
 
 func checkLabels(c *schema.Call) []schema.Problem {
 	labels := c.Inputs.Object("labels")
 	for key := range labels {
 		// The labels of a notification channel are its settings.
-		if c.Token != channelType && (!labelKey.MatchString(key) || !labelValue.MatchString(labels.String(key))) {
+		if c.Token != channelType && !isLabel(key, labels.String(key)) {
 			return schema.Refuse("labels", "Invalid label %s=%q: both have up to 63 lower-case letters, digits, "+
 				"dashes and underscores, and the key begins with a letter", key, labels.String(key))
 		}
