@@ -2,7 +2,6 @@ package store
 
 import (
 	"bufio"
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -79,13 +78,14 @@ func (j *Journal) Do(operation func(*Store) error) error {
 
 // catchUp applies what other processes wrote since the last operation.
 func (j *Journal) catchUp(file *os.File) error {
-	if info, err := file.Stat(); err != nil || info.Size() <= j.offset {
+	info, err := file.Stat()
+	if err != nil || info.Size() <= j.offset {
 		return err // Mostly nobody has written, and a buffer for every operation would be most of its cost.
 	}
 	if _, err := file.Seek(j.offset, io.SeekStart); err != nil {
 		return err
 	}
-	reader := bufio.NewReaderSize(file, 1<<20)
+	reader := bufio.NewReaderSize(file, int(min(info.Size()-j.offset, 1<<20)))
 	for {
 		line, err := reader.ReadBytes('\n')
 		if err == io.EOF {
@@ -95,8 +95,8 @@ func (j *Journal) catchUp(file *os.File) error {
 		if err != nil {
 			return err
 		}
-		var change record
-		if err := json.Unmarshal(line, &change); err != nil {
+		change, err := readLine(line)
+		if err != nil {
 			return fmt.Errorf("%s: %w", j.path, err)
 		}
 		j.store.apply(change)
@@ -108,11 +108,10 @@ func (j *Journal) commit(file *os.File) error {
 	if j.store.changes.empty() {
 		return nil
 	}
-	line, err := json.Marshal(j.store.changes)
+	line, err := j.store.changes.line()
 	if err != nil {
 		return err
 	}
-	line = append(bytes.TrimSpace(line), '\n')
 	if err := file.Truncate(j.offset); err != nil {
 		return err
 	}
@@ -124,7 +123,10 @@ func (j *Journal) commit(file *os.File) error {
 }
 
 func (s *Store) apply(change record) {
-	clear(s.lists)
+	if len(change.Put)+len(change.Remove) > 0 {
+		clear(s.lists)
+		clear(s.notes)
+	}
 	for _, resource := range change.Put {
 		s.resources[resource.key()] = resource
 	}

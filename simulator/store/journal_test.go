@@ -1,6 +1,7 @@
 package store
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -124,4 +125,44 @@ func TestHash(t *testing.T) {
 	assert.Equal(t, one, second.Hash("seed", 17), "ids do not depend on what else happened")
 	assert.NotEqual(t, one, first.Hash("seed", 17), "a replacement gets an id of its own")
 	assert.Len(t, one, 17)
+}
+
+// TestLinesAreJSON wants the same record from a line, whether it is read by its tabs, as a whole, or was written
+// without tabs, as the journals of recorded layouts are.
+func TestLinesAreJSON(t *testing.T) {
+	talos := map[string]json.RawMessage{"a\t\"b": []byte(`{"config":"x\ty\n"}`), "gone": []byte("null"), "n": []byte("1")}
+	for _, written := range []record{{Remove: []string{"a\tb"}}, {Talos: talos}, {Serials: map[string]int{"s": 1}, Talos: talos}} {
+		line, err := written.line()
+		require.NoError(t, err)
+		former, err := json.Marshal(written)
+		require.NoError(t, err)
+		assert.JSONEq(t, string(former), string(line))
+		for _, text := range [][]byte{line, former} {
+			read, err := readLine(text)
+			require.NoError(t, err)
+			assert.Equal(t, written, read)
+		}
+	}
+	_, err := record{Talos: map[string]json.RawMessage{"torn": []byte("{")}}.line()
+	assert.Error(t, err)
+}
+
+// TestNotesLastUntilAResourceChanges also wants them gone when another process has changed one.
+func TestNotesLastUntilAResourceChanges(t *testing.T) {
+	directory := t.TempDir()
+	journal, err := Open(directory)
+	require.NoError(t, err)
+	other, err := Open(directory)
+	require.NoError(t, err)
+	for _, writer := range []*Journal{journal, other} {
+		left := func(change func(*Store) error) (count int) {
+			require.NoError(t, journal.Do(func(s *Store) error { s.Notes()["a"] = 1; return nil }))
+			require.NoError(t, writer.Do(change))
+			require.NoError(t, journal.Do(func(s *Store) error { count = len(s.Notes()); return nil }))
+			return count
+		}
+		assert.Equal(t, 1, left(func(s *Store) error { s.SetTalos("key", []byte("1")); return nil }))
+		assert.Zero(t, left(put("thing")))
+		assert.Zero(t, left(func(s *Store) error { s.Remove(s.Get("thing", "", "thing")); return nil }))
+	}
 }

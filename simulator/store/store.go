@@ -32,6 +32,7 @@ type Store struct {
 	resources map[string]*Resource
 	// lists are the resources of a type, in order, of those types that were asked for since they last changed.
 	lists   map[string][]*Resource
+	notes   map[any]any
 	serials map[string]int
 	talos   map[string]json.RawMessage
 	changes record
@@ -40,7 +41,7 @@ type Store struct {
 func empty() *Store {
 	return &Store{
 		resources: map[string]*Resource{}, lists: map[string][]*Resource{}, serials: map[string]int{},
-		talos: map[string]json.RawMessage{},
+		talos: map[string]json.RawMessage{}, notes: map[any]any{},
 	}
 }
 
@@ -53,6 +54,7 @@ func (s *Store) Get(kind, region, id string) *Resource {
 func (s *Store) Put(r *Resource) {
 	s.resources[r.key()] = r
 	delete(s.lists, r.Type)
+	clear(s.notes)
 	s.changes.Put = append(s.changes.Put, r)
 }
 
@@ -68,8 +70,13 @@ func (s *Store) Change(r *Resource, edit func(inputs, state Values)) {
 func (s *Store) Remove(r *Resource) {
 	delete(s.resources, r.key())
 	delete(s.lists, r.Type)
+	clear(s.notes)
 	s.changes.Remove = append(s.changes.Remove, r.key())
 }
+
+// Notes is a place for what follows from the resources alone and is often asked for. It is in memory only, and emptied
+// whenever a resource changes. Each package has keys of a type of its own, as in a context.
+func (s *Store) Notes() map[any]any { return s.notes }
 
 // List returns every resource of a type in a region, or in all regions when region is empty, in a stable order.
 func (s *Store) List(kind, region string) []*Resource {
