@@ -68,19 +68,28 @@ func Clouds(journal *store.Journal) provider.Clouds {
 
 // allClouds is every cloud as one network.
 type allClouds struct {
+	store  *store.Store
 	clouds map[string]network.Network
 	// hosts are names outside the clouds' zones, such as one that the user points at the load balancer.
 	hosts map[string]string
 }
 
+// networks does not ask the providers for theirs: a plugin would read the schemas of all of them.
 func networks(st *store.Store, directory string) network.Network {
-	all := allClouds{clouds: map[string]network.Network{}, hosts: readHosts(filepath.Join(directory, "hosts"))}
-	for name, table := range providers {
-		if view := table().Network; view != nil {
-			all.clouds[name] = view(st)
-		}
+	return allClouds{store: st, hosts: readHosts(filepath.Join(directory, "hosts")), clouds: map[string]network.Network{
+		"aws": aws.Network(st), "digitalocean": digitalocean.Network(st), "gcp": gcp.Network(st),
+	}}
+}
+
+// Notes are those of the store, for as long as the hosts stay the same too.
+func (a allClouds) Notes() network.Notes {
+	type hosts struct{}
+	notes := a.store.Notes()
+	if former, _ := notes[hosts{}].(map[string]string); !maps.Equal(former, a.hosts) {
+		clear(notes)
+		notes[hosts{}] = a.hosts
 	}
-	return all
+	return notes
 }
 
 // readHosts reads lines of a name and where it leads: another name or an address.

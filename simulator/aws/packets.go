@@ -19,7 +19,8 @@ type cloudNetwork struct {
 	operator string
 }
 
-func newNetwork(st *store.Store) network.Network {
+// Network returns what Talos sees of AWS.
+func Network(st *store.Store) network.Network {
 	return cloudNetwork{store: st, operator: network.OperatorIP()}
 }
 
@@ -32,7 +33,23 @@ func (n cloudNetwork) Machines() []network.Machine {
 	return machines
 }
 
+// noted returns what follows from the resources, and finds it out only once while they stay as they are: among hundreds
+// of machines, each is an end of thousands of packets. It is only read.
+func noted[T any](st *store.Store, key any, find func() T) T {
+	value, known := st.Notes()[key].(T)
+	if !known {
+		value = find()
+		st.Notes()[key] = value
+	}
+	return value
+}
+
 func (n cloudNetwork) machine(r *store.Resource) network.Machine {
+	type key struct{ *store.Resource }
+	return noted(n.store, key{r}, func() network.Machine { return n.describe(r) })
+}
+
+func (n cloudNetwork) describe(r *store.Resource) network.Machine {
 	place := interfaceOf(n.store, r)
 	// A machine whose user data is damaged still runs: Talos reports what is wrong with it.
 	userData, _ := base64.StdEncoding.DecodeString(r.State.String(userDataKey))
@@ -54,7 +71,10 @@ type end struct {
 	region, name string
 }
 
-func (n cloudNetwork) end(r *store.Resource) end { return end{interfaceOf(n.store, r), r.Region, r.ID} }
+func (n cloudNetwork) end(r *store.Resource) end {
+	type key struct{ *store.Resource }
+	return noted(n.store, key{r}, func() end { return end{interfaceOf(n.store, r), r.Region, r.ID} })
+}
 
 func (e end) operator() bool { return e.vpc == "" }
 
@@ -111,15 +131,24 @@ func (n cloudNetwork) resolve(from end, name string) *store.Resource {
 	return nil
 }
 
+// byAddress returns the machines by their addresses, private and public.
+func (n cloudNetwork) byAddress() map[string][]*store.Resource {
+	type key struct{}
+	return noted(n.store, key{}, func() map[string][]*store.Resource {
+		machines := map[string][]*store.Resource{}
+		for _, r := range n.store.List(instanceType, "") {
+			own := n.end(r)
+			for _, address := range []string{own.privateIP, own.publicIP} {
+				machines[address] = append(machines[address], r)
+			}
+		}
+		return machines
+	})
+}
+
 // dialAddress follows a packet to a machine's own address, private or public.
 func (n cloudNetwork) dialAddress(from end, address string, port int) ([]network.Machine, error) {
-	// No public address is a private one: among hundreds of machines, most need no look at their interfaces.
-	ip, err := netip.ParseAddr(address)
-	isPrivate := err == nil && ip.IsPrivate()
-	targets := slices.DeleteFunc(n.store.List(instanceType, ""), func(r *store.Resource) bool {
-		if isPrivate && r.State.String("privateIp") != address {
-			return true
-		}
+	targets := slices.DeleteFunc(slices.Clone(n.byAddress()[address]), func(r *store.Resource) bool {
 		to := n.end(r)
 		return to.publicIP != address && (to.privateIP != address || n.crosses(from, to) != nil)
 	})

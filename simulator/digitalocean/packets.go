@@ -17,7 +17,8 @@ type cloudNetwork struct {
 	operator string
 }
 
-func newNetwork(st *store.Store) network.Network {
+// Network returns what Talos sees of DigitalOcean.
+func Network(st *store.Store) network.Network {
 	return cloudNetwork{store: st, operator: network.OperatorIP()}
 }
 

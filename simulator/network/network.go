@@ -87,3 +87,12 @@ type Network interface {
 	// Call returns why the cloud refuses a call that a machine makes with its own identity; nil if it answers.
 	Call(from Machine, action, resource string) error
 }
+
+// Notes are what was found out about a network. Each package has keys of a type of its own, as in a context.
+type Notes = map[any]any
+
+// Steady is a network that knows when its machines, or the ways of packets between them, change.
+type Steady interface {
+	// Notes are emptied at each such change.
+	Notes() Notes
+}

@@ -30,24 +30,30 @@ type clusters struct {
 	network network.Network
 	memory  Memory
 	nodes   []*node
+	// byID has the nodes by their machines, booted those that run by their clusters, planes the control planes of these.
+	byID           map[string]*node
+	booted, planes map[string][]*node
+	paths          *paths
 	// etcd has the bootstrapped clusters by cluster id.
 	etcd map[string]*Etcd
 }
 
 // observe boots the machines that are new, forgets those that are gone, and lets control planes join etcd.
 func observe(clouds network.Network, memory Memory) (*clusters, error) {
-	c := &clusters{network: clouds, memory: memory, etcd: map[string]*Etcd{}}
+	c := &clusters{network: clouds, memory: memory, etcd: map[string]*Etcd{}, byID: map[string]*node{},
+		booted: map[string][]*node{}, planes: map[string][]*node{}}
 	for _, machine := range clouds.Machines() {
 		n, err := boot(machine, memory)
 		if err != nil {
 			return nil, err
 		}
-		c.nodes = append(c.nodes, n)
+		c.add(n)
 		if err := c.pull(n); err != nil {
 			return nil, err
 		}
 	}
-	if err := c.recallEtcd(); err != nil {
+	c.paths = knownPaths(clouds, c.nodes)
+	if err := c.recallClusters(); err != nil {
 		return nil, err
 	}
 	for _, n := range c.nodes {
@@ -68,6 +74,16 @@ func observe(clouds network.Network, memory Memory) (*clusters, error) {
 	return c, nil
 }
 
+func (c *clusters) add(n *node) {
+	n.index, c.nodes, c.byID[n.ID] = len(c.nodes), append(c.nodes, n), n
+	if n.booted() {
+		c.booted[n.clusterID()] = append(c.booted[n.clusterID()], n)
+	}
+	if n.controlPlane() {
+		c.planes[n.clusterID()] = append(c.planes[n.clusterID()], n)
+	}
+}
+
 // boot starts a machine: from its disk if it has booted before, from its user data if not. The error is the store's;
 // why the machine does not boot is the node's reason.
 func boot(machine network.Machine, memory Memory) (*node, error) {
@@ -84,7 +100,7 @@ func boot(machine network.Machine, memory Memory) (*node, error) {
 		n.reason = err
 		return n, nil
 	}
-	if n.config, n.reason = load(document); n.reason != nil {
+	if n.config, n.reason = load(string(document)); n.reason != nil {
 		return n, nil
 	}
 	image := n.config.Machine().Install().Image()
@@ -101,7 +117,7 @@ func wake(n *node, saved *Disk) *node {
 		n.reason = errors.New("its disk was wiped, so there is nothing to boot")
 		return n
 	}
-	n.config, n.reason = load([]byte(saved.Config))
+	n.config, n.reason = load(saved.Config)
 	switch {
 	case saved.Off:
 		n.reason = errors.New("it is shut down")
@@ -113,8 +129,8 @@ func wake(n *node, saved *Disk) *node {
 	return n
 }
 
-// recallEtcd reads the bootstrapped clusters, and forgets deleted machines and the clusters of which none is left.
-func (c *clusters) recallEtcd() error {
+// recallClusters reads the bootstrapped clusters, and forgets deleted machines and the clusters of which none is left.
+func (c *clusters) recallClusters() error {
 	for _, id := range kept(c.memory, disks) {
 		if c.find(id) == nil {
 			c.memory.SetTalos(disks+id, nil)
@@ -125,7 +141,7 @@ func (c *clusters) recallEtcd() error {
 			c.memory.SetTalos(etcds+cluster, nil)
 			continue
 		}
-		members, err := recall[Etcd](c.memory, etcds, cluster)
+		members, err := recallEtcd(c.memory, cluster)
 		if err != nil {
 			return err
 		}
@@ -134,21 +150,10 @@ func (c *clusters) recallEtcd() error {
 	return nil
 }
 
-func (c *clusters) find(machine string) *node {
-	for _, n := range c.nodes {
-		if n.ID == machine {
-			return n
-		}
-	}
-	return nil
-}
+func (c *clusters) find(machine string) *node { return c.byID[machine] }
 
 // controlPlanes returns the booted control planes of a cluster.
-func (c *clusters) controlPlanes(cluster string) []*node {
-	return slices.DeleteFunc(slices.Clone(c.nodes), func(n *node) bool {
-		return !n.controlPlane() || n.clusterID() != cluster
-	})
-}
+func (c *clusters) controlPlanes(cluster string) []*node { return slices.Clone(c.planes[cluster]) }
 
 // reach returns why a machine's packet does not arrive at another one.
 func (c *clusters) reach(from, to *node, port int) error {
@@ -166,7 +171,7 @@ func (c *clusters) reach(from, to *node, port int) error {
 func (c *clusters) trustd(n *node) error {
 	reasons := []string{}
 	for _, issuer := range c.controlPlanes(n.clusterID()) {
-		err := c.reach(n, issuer, trustdPort)
+		err := c.reaching(trustdPort)(n, issuer)
 		if err == nil && !n.disk.Certified &&
 			issuer.config.Machine().Security().Token() != n.config.Machine().Security().Token() {
 			err = fmt.Errorf("%s refuses the machine token", issuer.Name)
@@ -185,7 +190,7 @@ func (c *clusters) trustd(n *node) error {
 // kubernetes dials a cluster's Kubernetes API and returns a control plane that serves it. A nil from is the operator.
 // Behind a load balancer every machine may be the one that answers, so all that serve an API must be the right ones.
 func (c *clusters) kubernetes(from *node, host string, trusts func(*node) error) (*node, error) {
-	machines, err := c.network.Dial(from.machine(), host, kubernetesPort)
+	machines, err := c.dialKubernetes(from, host)
 	if err != nil {
 		return nil, fmt.Errorf("%s:%d: %w", host, kubernetesPort, err)
 	}

@@ -64,6 +64,23 @@ func Dial(clouds network.Network, memory Memory, from, to string, port int) erro
 	return err
 }
 
+// DialPeer is Dial between two machines by their ids, and looks at no others: it is for each call that a node forwards.
+func DialPeer(clouds network.Network, memory Memory, from, to string, port int) error {
+	machines, ends := clouds.Machines(), []*node{}
+	for _, id := range []string{from, to} {
+		i := slices.IndexFunc(machines, func(m network.Machine) bool { return m.ID == id })
+		if i < 0 {
+			return fmt.Errorf("there is no machine %s", id)
+		}
+		n, err := boot(machines[i], memory)
+		if err != nil {
+			return err
+		}
+		ends = append(ends, n)
+	}
+	return (&clusters{network: clouds}).reach(ends[0], ends[1], port)
+}
+
 // DialFromPod returns why the firewall of a machine drops what its own pods send to one of its ports; nil if it does
 // not.
 func DialFromPod(clouds network.Network, memory Memory, machine string, port int) error {

@@ -99,10 +99,11 @@ func minor(version fmt.Stringer) int {
 // reachable returns which peer cannot reach the node: kubelets are read by the API server and, for metrics, by any
 // node; the Talos API of every node is reached through the control planes.
 func (c *clusters) reachable(n *node) error {
+	kubelet, apid, planes := c.reaching(kubeletPort), c.reaching(talosPort), c.planes[n.clusterID()]
 	for _, peer := range c.peers(n) {
-		err := c.reach(peer, n, kubeletPort)
-		if err == nil && peer.controlPlane() {
-			err = c.reach(peer, n, talosPort)
+		err := kubelet(peer, n)
+		if err == nil && slices.Contains(planes, peer) {
+			err = apid(peer, n)
 		}
 		if err != nil {
 			return err

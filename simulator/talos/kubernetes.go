@@ -15,11 +15,13 @@ import (
 // https://github.com/kubernetes/cloud-provider/blob/v0.36.0/controllers/nodelifecycle/node_lifecycle_controller.go
 func (c *clusters) forgetNodes() error {
 	for id, cluster := range c.etcd {
-		gone := func(o Object) bool {
-			return o.Kind == "Node" && !slices.ContainsFunc(c.nodes, func(n *node) bool {
-				return n.config != nil && n.clusterID() == id && n.nodeName() == o.Name
-			})
+		there := map[string]bool{}
+		for _, n := range c.nodes {
+			if n.config != nil && n.clusterID() == id {
+				there[n.nodeName()] = true
+			}
 		}
+		gone := func(o Object) bool { return o.Kind == "Node" && !there[o.Name] }
 		if !c.hasCloudController(id) || !slices.ContainsFunc(cluster.Objects, gone) {
 			continue
 		}

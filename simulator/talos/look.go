@@ -64,7 +64,7 @@ func Look(clouds network.Network, memory Memory) ([]Node, map[string]*Etcd, erro
 				return nil, nil, err
 			}
 		}
-		if staged, err := load([]byte(n.disk.Staged)); err == nil {
+		if staged, err := load(n.disk.Staged); err == nil {
 			seen.Persistent = staged
 		}
 		nodes = append(nodes, seen)

@@ -241,17 +241,14 @@ func (c *clusters) podRanges(cluster string) []netip.Prefix {
 // https://github.com/cilium/cilium/blob/v1.20.5/bpf/lib/wireguard.h
 func (c *clusters) tunnels(n *node, cluster string) error {
 	o := c.overlayOf(n.clusterID())
-	ports := slices.Concat(o.carries[max(0, len(o.carries)-1):], o.watches)
-	for _, peer := range c.nodes {
-		if !peer.booted() || peer.clusterID() != cluster {
-			continue
-		}
-		for _, port := range ports {
-			if err := cmp.Or(c.deliver(n, peer, port), c.deliver(peer, n, port)); err != nil {
+	routes, size := c.delivering(slices.Concat(o.carries[max(0, len(o.carries)-1):], o.watches)), c.packetOf(n)
+	for _, peer := range c.booted[cluster] {
+		for _, deliver := range routes {
+			if err := cmp.Or(deliver(n, peer), deliver(peer, n)); err != nil {
 				return err
 			}
 		}
-		if size := c.packetOf(n); size > between(n, peer) {
+		if size > between(n, peer) {
 			return fmt.Errorf("%s to %s: a packet of %d bytes is lost, since %d pass", n.Name, peer.Name, size,
 				between(n, peer))
 		}

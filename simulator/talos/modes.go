@@ -17,11 +17,11 @@ import (
 func (d *Disk) Apply(document string, mode machine.ApplyConfigurationRequest_Mode, dryRun bool) (
 	machine.ApplyConfigurationRequest_Mode, error,
 ) {
-	current, err := load([]byte(d.Config))
+	current, err := load(d.Config)
 	if err != nil {
 		return mode, err
 	}
-	changed, err := load([]byte(document))
+	changed, err := load(document)
 	if err != nil {
 		return mode, status.Error(codes.InvalidArgument, err.Error())
 	}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"compress/gzip"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
 	"io"
@@ -12,8 +11,8 @@ import (
 	"net/netip"
 	"slices"
 	"strings"
-	"sync"
 
+	"github.com/inferadb/infra/simulator/memo"
 	"github.com/inferadb/infra/simulator/network"
 	"github.com/siderolabs/talos/pkg/machinery/compatibility"
 	"github.com/siderolabs/talos/pkg/machinery/config"
@@ -24,6 +23,8 @@ import (
 // node is a machine with the configuration that it runs.
 type node struct {
 	network.Machine
+	// index is the machine's place in the network's order.
+	index int
 	// config is nil while the machine has not booted; reason is why.
 	config config.Provider
 	reason error
@@ -102,28 +103,16 @@ func unpack(userData []byte) ([]byte, error) {
 
 // loaded remembers what was loaded: the clouds look at all machines whenever one comes or goes, and a control plane's
 // configuration holds Cilium's manifests. What is loaded is only read.
-var loaded sync.Map
+var loaded memo.Cache[config.Provider]
 
 // load reads a machine configuration as Talos on a cloud does, and refuses what Talos refuses there.
-func load(document []byte) (config.Provider, error) {
-	type result struct {
-		config config.Provider
-		err    error
-	}
-	digest := sha256.Sum256(document)
-	if known, ok := loaded.Load(digest); ok {
-		return known.(result).config, known.(result).err
-	}
-	provider, err := loadAnew(document)
-	loaded.Store(digest, result{provider, err})
-	return provider, err
-}
+func load(document string) (config.Provider, error) { return memo.Decode(&loaded, document, loadAnew) }
 
-func loadAnew(document []byte) (config.Provider, error) {
-	if len(bytes.TrimSpace(document)) == 0 {
+func loadAnew(document string) (config.Provider, error) {
+	if strings.TrimSpace(document) == "" {
 		return nil, errors.New("no configuration: the machine waits in maintenance mode")
 	}
-	provider, err := configloader.NewFromBytes(document)
+	provider, err := configloader.NewFromBytes([]byte(document))
 	if err != nil {
 		return nil, fmt.Errorf("failed to load config: %w", err)
 	}

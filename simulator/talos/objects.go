@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/inferadb/infra/simulator/memo"
 	"github.com/inferadb/infra/simulator/network"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/yaml"
@@ -63,6 +64,21 @@ func (c *clusters) createObjects(n *node) error {
 // Is reports whether two objects are the same one, whatever their content.
 func (o Object) Is(other Object) bool {
 	return o.Kind == other.Kind && o.Namespace == other.Namespace && o.Name == other.Name
+}
+
+// decodedObjects spares the daemon most of its work: its controllers read all objects twice a second.
+var decodedObjects memo.Cache[*unstructured.Unstructured]
+
+// Decoded returns the content of an object, which belongs to the caller.
+func (o Object) Decoded() (*unstructured.Unstructured, error) {
+	shared, err := memo.Decode(&decodedObjects, []byte(o.Content), func(text []byte) (*unstructured.Unstructured, error) {
+		content := &unstructured.Unstructured{}
+		return content, content.UnmarshalJSON(text)
+	})
+	if err != nil {
+		return nil, err
+	}
+	return shared.DeepCopy(), nil
 }
 
 // SetObject keeps an object as a client has left it.

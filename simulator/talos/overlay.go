@@ -5,7 +5,9 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 
+	"github.com/inferadb/infra/simulator/memo"
 	"github.com/inferadb/infra/simulator/network"
 )
 
@@ -36,13 +38,21 @@ func (c *clusters) overlayOf(cluster string) overlay {
 		case object.Kind == "DaemonSet" && object.Name == "cilium":
 			o.plugin = object.Name
 		case object.Kind == "ConfigMap" && object.Name == "cilium-config":
-			var content struct{ Data map[string]string }
-			if json.Unmarshal(object.Content, &content) == nil {
-				o.readCilium(content.Data)
+			if settings, err := memo.Decode(&ciliumSettings, []byte(object.Content), dataOf); err == nil {
+				o.readCilium(settings)
 			}
 		}
 	}
 	return o
+}
+
+// ciliumSettings are some hundred, and are asked for each node at each look. They are only read.
+var ciliumSettings memo.Cache[map[string]string]
+
+func dataOf(configMap []byte) (map[string]string, error) {
+	var content struct{ Data map[string]string }
+	err := json.Unmarshal(configMap, &content)
+	return content.Data, err
 }
 
 func (o *overlay) readCilium(settings map[string]string) {
@@ -66,9 +76,10 @@ func (c *clusters) podNetwork(n *node) error {
 	if o.plugin == "" {
 		return errors.New("container runtime network not ready: cni plugin not initialized")
 	}
+	routes := c.delivering(o.carries)
 	for _, peer := range c.peers(n) {
-		for _, port := range o.carries {
-			if err := cmp.Or(c.deliver(n, peer, port), c.deliver(peer, n, port)); err != nil {
+		for _, deliver := range routes {
+			if err := cmp.Or(deliver(n, peer), deliver(peer, n)); err != nil {
 				return fmt.Errorf("pods are unreachable: kube-system/%s: %w", o.plugin, err)
 			}
 		}
@@ -78,13 +89,7 @@ func (c *clusters) podNetwork(n *node) error {
 
 // peers returns the other booted nodes of a node's cluster.
 func (c *clusters) peers(n *node) []*node {
-	var peers []*node
-	for _, peer := range c.nodes {
-		if peer != n && peer.booted() && peer.clusterID() == n.clusterID() {
-			peers = append(peers, peer)
-		}
-	}
-	return peers
+	return slices.DeleteFunc(slices.Clone(c.booted[n.clusterID()]), func(peer *node) bool { return peer == n })
 }
 
 // deliver returns why a packet of any protocol does not get from one node to another.

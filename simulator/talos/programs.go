@@ -13,8 +13,11 @@ import (
 func Failing(clouds network.Network, controlPlane network.Machine, etcd *Etcd) map[string]string {
 	faults := map[string]string{}
 	for _, o := range etcd.Objects {
-		workload := &unstructured.Unstructured{}
-		if o.Group != "apps" || workload.UnmarshalJSON(o.Content) != nil {
+		if o.Group != "apps" {
+			continue
+		}
+		workload, err := o.Decoded()
+		if err != nil {
 			continue
 		}
 		if err := programs.Fault(workload, surroundings{clouds, controlPlane, etcd.Objects}); err != nil {
@@ -40,10 +43,11 @@ func (s surroundings) Data(kind, namespace, name string) (map[string]string, boo
 	if i < 0 {
 		return nil, false
 	}
-	content, data := &unstructured.Unstructured{}, map[string]string{}
-	if content.UnmarshalJSON(s.objects[i].Content) != nil {
+	content, err := s.objects[i].Decoded()
+	if err != nil {
 		return nil, false
 	}
+	data := map[string]string{}
 	// What a Secret is given as stringData has the API server put into its data.
 	for _, field := range []string{"data", "stringData"} {
 		found, _, _ := unstructured.NestedStringMap(content.Object, field)

@@ -39,11 +39,30 @@ func Report(clouds network.Network, memory Memory) ([]NodeStatus, error) {
 	}
 	statuses := make([]NodeStatus, 0, len(c.nodes))
 	for _, n := range c.nodes {
-		statuses = append(statuses, c.status(n))
+		s := c.status(n)
+		if s.Joined {
+			s.Elsewhere = reasons(c.elsewhere(n))
+		}
+		statuses = append(statuses, s)
 	}
 	return statuses, nil
 }
 
+// reasons returns errors as texts, empty for nil; nil for none at all.
+func reasons(failures map[string]error) map[string]string {
+	if len(failures) == 0 {
+		return nil
+	}
+	texts := map[string]string{}
+	for name, err := range failures {
+		if texts[name] = ""; err != nil {
+			texts[name] = err.Error()
+		}
+	}
+	return texts
+}
+
+// status returns how far a machine has come in its own cluster.
 func (c *clusters) status(n *node) NodeStatus {
 	s := NodeStatus{
 		Node: n.Name, Machine: n.ID, Provider: n.Provider, Region: n.Region, Address: n.PrivateIP, Booted: n.booted(),
@@ -59,15 +78,6 @@ func (c *clusters) status(n *node) NodeStatus {
 		}
 		problem = c.podNetwork(n)
 		s.Ready = problem == nil
-		for name, err := range c.elsewhere(n) {
-			if s.Elsewhere == nil {
-				s.Elsewhere = map[string]string{}
-			}
-			s.Elsewhere[name] = ""
-			if err != nil {
-				s.Elsewhere[name] = err.Error()
-			}
-		}
 	}
 	switch {
 	case problem != nil:

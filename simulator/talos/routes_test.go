@@ -26,7 +26,7 @@ func TestMachinesNeedRoutesOfTheirOwn(t *testing.T) {
 		h.machines[1].NetworkID, h.machines[1].Gateway = "far", "10.8.0.1"
 		var nodes []*node
 		for _, m := range h.machines {
-			config, err := load(m.UserData)
+			config, err := load(string(m.UserData))
 			assert.NoError(t, err)
 			nodes = append(nodes, &node{Machine: m, config: config})
 		}

@@ -53,7 +53,11 @@ func Start(clouds network.Network, memory Memory) ([]network.Finding, error) {
 	if c, err = observe(clouds, memory); err != nil {
 		return nil, err
 	}
-	slices.SortFunc(c.nodes, func(a, b *node) int { return strings.Compare(a.Name, b.Name) })
+	byName := func(a, b *node) int { return strings.Compare(a.Name, b.Name) }
+	slices.SortFunc(c.nodes, byName)
+	for _, planes := range c.planes {
+		slices.SortFunc(planes, byName)
+	}
 	tried := map[string]bool{}
 	for _, n := range c.nodes {
 		if n.controlPlane() && !tried[n.clusterID()] {

@@ -1,14 +1,14 @@
 package talos
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
-	"sync"
 	"time"
+
+	"github.com/inferadb/infra/simulator/memo"
 )
 
 // Memory is where the machines' disks are kept between two operations: the store, beside the clouds' resources.
@@ -114,16 +114,16 @@ const (
 
 // ChangeDisk edits what a machine remembers.
 func ChangeDisk(memory Memory, machine string, edit func(*Disk)) error {
-	return change(memory, disks, machine, edit)
+	return change(memory, disks, machine, recallDisk, edit)
 }
 
 // ChangeEtcd edits what is kept of a cluster's etcd.
 func ChangeEtcd(memory Memory, cluster string, edit func(*Etcd)) error {
-	return change(memory, etcds, cluster, edit)
+	return change(memory, etcds, cluster, recallEtcd, edit)
 }
 
-func change[T any](memory Memory, prefix, id string, edit func(*T)) error {
-	value, err := recall[T](memory, prefix, id)
+func change[T any](memory Memory, prefix, id string, read func(Memory, string) (*T, error), edit func(*T)) error {
+	value, err := read(memory, id)
 	if err != nil {
 		return err
 	}
@@ -134,45 +134,46 @@ func change[T any](memory Memory, prefix, id string, edit func(*T)) error {
 	return keep(memory, prefix, id, value)
 }
 
-// recalled has the disks as they were read last, by their keys. The clouds look at all machines whenever one comes or
-// goes, and a control plane's disk holds Cilium's manifests.
-var recalled sync.Map
+// The clouds look at all machines whenever one comes or goes. A control plane's disk holds Cilium's manifests, and so
+// does etcd.
+var (
+	recalledDisks memo.Cache[Disk]
+	recalledEtcds memo.Cache[Etcd]
+)
 
 // recallDisk reads the disk of a machine: nil if it has none. It belongs to the caller.
 func recallDisk(m Memory, machine string) (*Disk, error) {
-	type reading struct {
-		text json.RawMessage
-		disk Disk
+	disk, err := recall(m, &recalledDisks, disks+machine)
+	if disk != nil {
+		disk.Images, disk.Faults = slices.Clone(disk.Images), maps.Clone(disk.Faults)
 	}
-	text := m.Talos(disks + machine)
-	if text == nil {
-		return nil, nil
-	}
-	known, ok := recalled.Load(machine)
-	if !ok || !bytes.Equal(known.(reading).text, text) {
-		disk, err := recall[Disk](m, disks, machine)
-		if err != nil {
-			return nil, err
-		}
-		known = reading{text, *disk}
-		recalled.Store(machine, known)
-	}
-	disk := known.(reading).disk
-	disk.Images, disk.Faults = slices.Clone(disk.Images), maps.Clone(disk.Faults)
-	return &disk, nil
+	return disk, err
 }
 
-// recall reads what is kept under prefix+id: nil if nothing is.
-func recall[T any](m Memory, prefix, id string) (*T, error) {
-	text := m.Talos(prefix + id)
+// recallEtcd reads the etcd of a cluster: nil if it has none. It belongs to the caller, but for the content of its
+// objects, which is replaced and never edited.
+func recallEtcd(m Memory, cluster string) (*Etcd, error) {
+	e, err := recall(m, &recalledEtcds, etcds+cluster)
+	if e != nil {
+		e.Members, e.Objects, e.Created = slices.Clone(e.Members), slices.Clone(e.Objects), slices.Clone(e.Created)
+	}
+	return e, err
+}
+
+// recall returns a shallow copy of what is kept under a key: nil if nothing is.
+func recall[T any](m Memory, recalled *memo.Cache[T], key string) (*T, error) {
+	text := m.Talos(key)
 	if text == nil {
 		return nil, nil
 	}
-	value := new(T)
-	if err := json.Unmarshal(text, value); err != nil {
-		return nil, fmt.Errorf("store: %s%s: %w", prefix, id, err)
+	value, err := memo.Decode(recalled, []byte(text), func(text []byte) (value T, err error) {
+		err = json.Unmarshal(text, &value)
+		return value, err
+	})
+	if err != nil {
+		return nil, fmt.Errorf("store: %s: %w", key, err)
 	}
-	return value, nil
+	return &value, nil
 }
 
 // keep writes value under prefix+id.
