@@ -6,6 +6,10 @@ package nodestest
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
+	"crypto/rsa"
+	"crypto/x509"
+	"encoding/pem"
 	"fmt"
 	"slices"
 	"strings"
@@ -142,12 +146,19 @@ func (c *Cluster) prefix() string   { return fmt.Sprintf("10.%d", c.number%250) 
 func (c *Cluster) balancer() string { return c.prefix() + ".255.1" }
 func (c *Cluster) endpoint() string { return "api." + c.Name + ".internal" }
 
-// Secrets are the same for all clusters of a process, because they take a while to make.
+// Secrets are the same for all clusters of a process, because they take a while to make. The RSA key of service
+// accounts has 2,048 bits, since 4,096 take a second or more. The secrets of Talos 1.6 differ only in having none.
 var Secrets = sync.OnceValue(func() *secrets.Bundle {
-	made, err := secrets.NewBundle(secrets.NewClock(), config.TalosVersionCurrent)
+	made, err := secrets.NewBundle(secrets.NewClock(), config.TalosVersion1_6)
 	if err != nil {
 		panic(err)
 	}
+	key, err := rsa.GenerateKey(rand.Reader, 2048)
+	if err != nil {
+		panic(err)
+	}
+	block := &pem.Block{Type: "RSA PRIVATE KEY", Bytes: x509.MarshalPKCS1PrivateKey(key)}
+	made.Certs.K8sServiceAccount.Key = pem.EncodeToMemory(block)
 	return made
 })
 
