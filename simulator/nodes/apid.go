@@ -107,8 +107,8 @@ func (n *node) forward(ctx context.Context, name string) (*node, error) {
 			if !is(other.state()) {
 				continue
 			}
-			err := n.daemon.within(func(st *store.Store, clouds network.Network) error {
-				return talos.Dial(clouds, st, state.ID, other.state().ID, talosPort)
+			err := n.daemon.ask(func(st *store.Store, clouds network.Network) error {
+				return talos.DialPeer(clouds, st, state.ID, other.state().ID, talosPort)
 			})
 			if err != nil {
 				return nil, status.Errorf(codes.Unavailable, "connection error: desc = %q", "transport: "+err.Error())

@@ -13,7 +13,6 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -62,6 +61,9 @@ type Daemon struct {
 	working sync.WaitGroup
 	// refreshing lets one refresh happen at a time.
 	refreshing sync.Mutex
+	// asked counts the calls of Refresh, and followed is how many had come when the last look began that was followed.
+	asked    atomic.Int64
+	followed int64
 
 	mutex    sync.Mutex
 	nodes    map[string]*node
@@ -173,6 +175,15 @@ func (d *Daemon) within(operation func(*store.Store, network.Network) error) err
 	return d.options.Journal.Do(func(st *store.Store) error { return operation(st, d.options.Network(st)) })
 }
 
+// ask is within for a question, whose error is an answer: after an operation that fails, the journal is read anew.
+func (d *Daemon) ask(question func(*store.Store, network.Network) error) (answer error) {
+	err := d.within(func(st *store.Store, clouds network.Network) error {
+		answer = question(st, clouds)
+		return nil
+	})
+	return cmp.Or(err, answer)
+}
+
 // change edits the store and lets the nodes follow it before it returns.
 func (d *Daemon) change(edit func(*store.Store) error) error {
 	if err := d.options.Journal.Do(edit); err != nil {
@@ -202,21 +213,35 @@ func (d *Daemon) look() (nodes []talos.Node, etcds map[string]*talos.Etcd, fault
 	return nodes, etcds, faults, err
 }
 
-// Refresh starts and stops nodes as in the store, and lets them follow it.
+// Refresh starts and stops nodes as in the store, and lets them follow it. One look serves all who have waited for it.
 func (d *Daemon) Refresh() error {
+	turn := d.asked.Add(1)
 	d.refreshing.Lock()
 	defer d.refreshing.Unlock()
-	if d.ctx.Err() != nil {
+	if d.ctx.Err() != nil || turn <= d.followed {
 		return d.ctx.Err()
 	}
+	asked := d.asked.Load()
+	if err := d.refresh(); err != nil {
+		return err
+	}
+	d.followed = asked
+	return nil
+}
+
+func (d *Daemon) refresh() error {
 	nodes, etcds, faults, err := d.look()
 	if err != nil {
 		return err
 	}
+	states := make(map[string]*talos.Node, len(nodes))
+	for i := range nodes {
+		states[nodes[i].ID] = &nodes[i]
+	}
 	var stopping sync.WaitGroup
 	for id, n := range d.running() {
-		i := slices.IndexFunc(nodes, func(s talos.Node) bool { return s.ID == id })
-		if i >= 0 && nodes[i].Up && nodes[i].Boots == n.state().Boots {
+		state := states[id]
+		if state != nil && state.Up && state.Boots == n.state().Boots {
 			continue
 		}
 		d.mutex.Lock()
@@ -224,7 +249,7 @@ func (d *Daemon) Refresh() error {
 		d.mutex.Unlock()
 		d.logf("%s: down", n.name)
 		// Only a machine that reboots stops its services one by one.
-		reboots := i >= 0 && (nodes[i].Rebooting || nodes[i].Up)
+		reboots := state != nil && (state.Rebooting || state.Up)
 		stopping.Go(func() { n.stop(!reboots) })
 	}
 	stopping.Wait()

@@ -44,7 +44,7 @@ type member struct {
 // planes. It answers as etcd does at its port, and knows when to try again.
 // https://github.com/siderolabs/talos/blob/v1.13.9/internal/pkg/etcd/etcd.go#L45
 func (n *node) etcdClient(all bool) (*clientv3.Client, error) {
-	identity, err := issue(n.state().Config.Cluster().Etcd().CA(), nil, "talos", nil)
+	secured, err := n.etcdTLS()
 	if err != nil {
 		return nil, err
 	}
@@ -59,10 +59,28 @@ func (n *node) etcdClient(all bool) (*clientv3.Client, error) {
 		}
 	}
 	return clientv3.New(clientv3.Config{
-		Endpoints: endpoints, DialTimeout: 5 * time.Second, Logger: zap.NewNop(),
-		TLS:         &tls.Config{RootCAs: identity.clients, Certificates: []tls.Certificate{identity.certificate}},
+		Endpoints: endpoints, DialTimeout: 5 * time.Second, Logger: zap.NewNop(), TLS: secured,
 		DialOptions: []grpc.DialOption{grpc.WithContextDialer(n.dialEtcd)},
 	})
+}
+
+// etcdTLS returns how the node's clients meet etcd. Their certificate is a file in Talos, which changes with the
+// authority. To resume sessions, and to exchange keys in the cheapest way, changes no answer of etcd.
+// https://github.com/siderolabs/talos/blob/v1.13.9/internal/pkg/etcd/etcd.go#L45
+func (n *node) etcdTLS() (*tls.Config, error) {
+	n.mutex.Lock()
+	defer n.mutex.Unlock()
+	if authority := n.current.Config.Cluster().Etcd().CA(); n.toEtcd == nil || authority != n.etcdAuthority {
+		identity, err := issue(authority, nil, "talos", nil)
+		if err != nil {
+			return nil, err
+		}
+		n.etcdAuthority, n.toEtcd = authority, &tls.Config{
+			RootCAs: identity.clients, Certificates: []tls.Certificate{identity.certificate},
+			ClientSessionCache: tls.NewLRUClientSessionCache(0), CurvePreferences: []tls.CurveID{tls.CurveP256},
+		}
+	}
+	return n.toEtcd.Clone(), nil
 }
 
 // dialEtcd leads to where a member listens here.

@@ -16,7 +16,6 @@ import (
 	"github.com/siderolabs/talos/pkg/machinery/config/types/v1alpha1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -240,15 +239,13 @@ func (a api) read(ctx context.Context, p path, r *http.Request) (any, error) {
 	if err != nil {
 		return nil, apierrors.NewBadRequest(err.Error())
 	}
-	all, err := a.all(ctx, p.kind, p.namespace)
+	all, err := a.chosen(ctx, p.kind, p.namespace, func(o metav1.Object, node string) bool {
+		named := fields.Set{"metadata.name": o.GetName(), "metadata.namespace": o.GetNamespace(), "spec.nodeName": node}
+		return byLabel.Matches(labels.Set(o.GetLabels())) && byField.Matches(named)
+	})
 	if err != nil {
 		return nil, err
 	}
-	all = slices.DeleteFunc(all, func(o *object) bool {
-		node, _, _ := unstructured.NestedString(o.Object, "spec", "nodeName")
-		named := fields.Set{"metadata.name": o.GetName(), "metadata.namespace": o.GetNamespace(), "spec.nodeName": node}
-		return !byLabel.Matches(labels.Set(o.GetLabels())) || !byField.Matches(named)
-	})
 	return map[string]any{
 		"kind": p.kind.kind + "List", "apiVersion": p.apiVersion(), "items": all,
 	}, nil

@@ -22,15 +22,25 @@ func (a api) machineOf(node string) *talos.Node {
 
 // nodes returns the cluster's nodes. Those of deleted machines stay until they are deleted.
 func (a api) nodes() ([]corev1.Node, error) {
-	kept, err := a.inStore(nodeKind)
-	if err != nil {
-		return nil, err
+	all, err := typedInStore(a, nodeKind, &typedNodes)
+	_, machines := a.known()
+	of := make(map[string]*talos.Node, len(machines))
+	// Of two machines with one name the first counts, as in machineOf.
+	for i := len(machines) - 1; i >= 0; i-- {
+		of[machines[i].NodeName] = &machines[i]
 	}
-	all, err := typed[corev1.Node](kept)
 	for i := range all {
-		complete(&all[i], a.machineOf(all[i].Name))
+		complete(&all[i], of[all[i].Name])
 	}
 	return all, err
+}
+
+func byName(nodes []corev1.Node) map[string]*corev1.Node {
+	named := make(map[string]*corev1.Node, len(nodes))
+	for i := range nodes {
+		named[nodes[i].Name] = &nodes[i]
+	}
+	return named
 }
 
 // complete adds to a node what the kubelet, Talos and controllers keep up to date.

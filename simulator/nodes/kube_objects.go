@@ -14,11 +14,14 @@ import (
 	"strings"
 
 	"github.com/google/uuid"
+	"github.com/inferadb/infra/simulator/memo"
 	"github.com/inferadb/infra/simulator/store"
 	"github.com/inferadb/infra/simulator/talos"
 	"github.com/siderolabs/talos/pkg/machinery/constants"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	jsonpatch "gopkg.in/evanphx/json-patch.v4"
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -76,13 +79,58 @@ func (a api) inStore(k kind) ([]*object, error) {
 		if made.Group != k.group || made.Kind != k.kind {
 			continue
 		}
-		o := &object{}
-		if err := o.UnmarshalJSON(made.Content); err != nil {
+		o, err := made.Decoded()
+		if err != nil {
 			return nil, err
 		}
-		o.SetUID(types.UID(ofStore + made.Name))
-		o.SetResourceVersion(fmt.Sprint(crc32.ChecksumIEEE(made.Content)))
+		identify(o, made)
 		list = append(list, o)
+	}
+	return list, nil
+}
+
+// identify gives an object of the store what the API server would.
+func identify(o metav1.Object, made talos.Object) {
+	o.SetUID(types.UID(ofStore + made.Name))
+	o.SetResourceVersion(fmt.Sprint(crc32.ChecksumIEEE(made.Content)))
+}
+
+// What the controllers read twice a second, and each request about pods, is converted once.
+var (
+	typedNodes       memo.Cache[corev1.Node]
+	typedDaemonSets  memo.Cache[appsv1.DaemonSet]
+	typedDeployments memo.Cache[appsv1.Deployment]
+)
+
+// typedInStore is inStore as a type of Kubernetes' own library. The objects belong to the caller.
+func typedInStore[T any, P interface {
+	*T
+	metav1.Object
+	DeepCopyInto(*T)
+}](a api, k kind, converted *memo.Cache[T]) ([]T, error) {
+	etcd, _ := a.known()
+	list := []T{}
+	for _, made := range etcd.Objects {
+		if made.Group != k.group || made.Kind != k.kind {
+			continue
+		}
+		shared, err := memo.Decode(converted, []byte(made.Content), func([]byte) (none T, err error) {
+			o, err := made.Decoded()
+			if err != nil {
+				return none, err
+			}
+			one, err := typed[T]([]*object{o})
+			if err != nil {
+				return none, err
+			}
+			return one[0], nil
+		})
+		if err != nil {
+			return nil, err
+		}
+		list = append(list, shared)
+		P(&shared).DeepCopyInto(&list[len(list)-1])
+		identify(P(&list[len(list)-1]), made)
 	}
 	return list, nil
 }
@@ -124,23 +172,43 @@ func (a api) inEtcd(ctx context.Context, k kind) ([]*object, error) {
 	return list, nil
 }
 
+// choice reports whether an object is wanted. node is the one that its spec names.
+type choice func(o metav1.Object, node string) bool
+
 // all returns every object of a kind, in a namespace or in all.
 func (a api) all(ctx context.Context, k kind, namespace string) ([]*object, error) {
+	return a.chosen(ctx, k, namespace, func(metav1.Object, string) bool { return true })
+}
+
+// chosen returns those of all that are wanted. Of nodes and pods, which are many, it converts no others.
+func (a api) chosen(ctx context.Context, k kind, namespace string, wanted choice) ([]*object, error) {
+	other := func(o metav1.Object, node string) bool {
+		return namespace != "" && o.GetNamespace() != namespace || !wanted(o, node)
+	}
+	switch k {
+	case nodeKind:
+		nodes, err := a.nodes()
+		return untypedAll(k, slices.DeleteFunc(nodes, func(n corev1.Node) bool { return other(&n, "") }), err)
+	case podKind:
+		pods, err := a.pods(ctx)
+		return untypedAll(k, slices.DeleteFunc(pods, func(p corev1.Pod) bool { return other(&p, p.Spec.NodeName) }), err)
+	}
 	list, err := a.withStatus(ctx, k)
 	return slices.DeleteFunc(list, func(o *object) bool {
-		return namespace != "" && o.GetNamespace() != namespace
+		node, _, _ := unstructured.NestedString(o.Object, "spec", "nodeName")
+		return other(o, node)
 	}), err
 }
 
 func (a api) get(ctx context.Context, p path) (*object, error) {
-	all, err := a.all(ctx, p.kind, p.namespace)
+	named, err := a.chosen(ctx, p.kind, p.namespace, func(o metav1.Object, _ string) bool { return o.GetName() == p.name })
 	if err != nil {
 		return nil, err
 	}
-	if i := slices.IndexFunc(all, func(o *object) bool { return o.GetName() == p.name }); i >= 0 {
-		return all[i], nil
+	if len(named) == 0 {
+		return nil, apierrors.NewNotFound(p.of(), p.name)
 	}
-	return nil, apierrors.NewNotFound(p.of(), p.name)
+	return named[0], nil
 }
 
 // receive reads the object in a request.

@@ -72,21 +72,23 @@ func (a api) pods(ctx context.Context) ([]corev1.Pod, error) {
 	if err != nil {
 		return nil, err
 	}
-	sets, err := a.daemonSets()
+	sets, err := typedInStore(a, daemonSetKind, &typedDaemonSets)
 	if err != nil {
 		return nil, err
 	}
 	_, machines := a.known()
+	named := byName(nodes)
+	pods = slices.Grow(pods, len(machines)*len(sets))
 	for _, m := range machines {
-		i := slices.IndexFunc(nodes, func(n corev1.Node) bool { return n.Name == m.NodeName })
-		if i < 0 {
+		node := named[m.NodeName]
+		if node == nil {
 			continue
 		}
 		if m.ControlPlane {
 			pods = append(pods, a.mirrorPods(m)...)
 		}
 		for _, set := range sets {
-			if hasDaemon(&nodes[i], set.Spec.Template.Spec) {
+			if hasDaemon(node, set.Spec.Template.Spec) {
 				pod := newPod(set.Namespace, set.Name+"-"+m.NodeName, m.NodeName, daemonSetKind.kind, set.Name)
 				setReady(&pod, m.Problem == "" && cluster.starts(&pod))
 				pods = append(pods, pod)
@@ -96,24 +98,9 @@ func (a api) pods(ctx context.Context) ([]corev1.Pod, error) {
 	return pods, nil
 }
 
-func (a api) daemonSets() ([]appsv1.DaemonSet, error) {
-	kept, err := a.inStore(daemonSetKind)
-	if err != nil {
-		return nil, err
-	}
-	return typed[appsv1.DaemonSet](kept)
-}
-
-// withStatus returns every object of a kind with what kubelets and controllers report.
+// withStatus returns every object of a kind, other than nodes and pods, with what controllers report.
 func (a api) withStatus(ctx context.Context, k kind) ([]*object, error) {
-	switch k {
-	case nodeKind:
-		nodes, err := a.nodes()
-		return untypedAll(k, nodes, err)
-	case podKind:
-		pods, err := a.pods(ctx)
-		return untypedAll(k, pods, err)
-	case addressKind:
+	if k == addressKind {
 		return a.addresses(ctx)
 	}
 	made, err := a.inStore(k)
@@ -121,7 +108,7 @@ func (a api) withStatus(ctx context.Context, k kind) ([]*object, error) {
 		return nil, err
 	}
 	list, err := a.inEtcd(ctx, k)
-	if list = append(made, list...); err != nil || k != budgetKind && k.group != "apps" {
+	if list = append(made, list...); err != nil || len(list) == 0 || k != budgetKind && k.group != "apps" {
 		return list, err
 	}
 	pods, err := a.pods(ctx)
@@ -172,15 +159,17 @@ func (a api) scheduled(set *object, pods []corev1.Pod) (want, ready int64, err e
 	if err != nil {
 		return 0, 0, err
 	}
+	readyOn := map[string]bool{}
+	for _, pod := range podsOf(set, pods) {
+		readyOn[pod.Spec.NodeName] = readyOn[pod.Spec.NodeName] || podReady(pod)
+	}
 	nodes, err := a.nodes()
 	for i := range nodes {
 		if !wantsDaemon(&nodes[i], sets[0].Spec.Template.Spec) {
 			continue
 		}
 		want++
-		if slices.ContainsFunc(podsOf(set, pods), func(pod corev1.Pod) bool {
-			return pod.Spec.NodeName == nodes[i].Name && podReady(pod)
-		}) {
+		if readyOn[nodes[i].Name] {
 			ready++
 		}
 	}
@@ -196,11 +185,18 @@ func replicasOf(o *object) int64 {
 
 // podsOf returns the pods that a workload controls.
 func podsOf(o *object, pods []corev1.Pod) []corev1.Pod {
-	return slices.DeleteFunc(slices.Clone(pods), func(pod corev1.Pod) bool {
-		owner := metav1.GetControllerOf(&pod)
-		return owner == nil || owner.Kind != o.GetKind() || owner.Name != o.GetName() ||
-			pod.Namespace != o.GetNamespace()
-	})
+	return controlledBy(o.GetKind(), o.GetNamespace(), o.GetName(), pods)
+}
+
+func controlledBy(kind, namespace, name string, pods []corev1.Pod) []corev1.Pod {
+	var own []corev1.Pod
+	for i := range pods {
+		owner := metav1.GetControllerOfNoCopy(&pods[i])
+		if owner != nil && owner.Kind == kind && owner.Name == name && pods[i].Namespace == namespace {
+			own = append(own, pods[i])
+		}
+	}
+	return own
 }
 
 // setBudgetStatus computes what the disruption controller would.
@@ -324,17 +320,17 @@ func (c *cluster) control() error {
 		return err
 	}
 	nodes, err := a.nodes()
-	err = errors.Join(err, c.uncordon(a), a.scale(ctx, pods), a.fillSets(ctx, pods), a.runJobs(ctx, pods),
+	err = errors.Join(err, c.uncordon(a, nodes), a.scale(ctx, pods), a.fillSets(ctx, pods), a.runJobs(ctx, pods),
 		c.balance(ctx, a), c.runPrograms(ctx, a, pods))
 	if err != nil {
 		return err
 	}
+	named := byName(nodes)
 	for i := range pods {
 		pod := &pods[i]
 		// https://github.com/kubernetes/kubernetes/blob/v1.36.5/pkg/controller/podgc/gc_controller.go
-		orphaned := pod.Spec.NodeName != "" && !slices.ContainsFunc(nodes, func(n corev1.Node) bool {
-			return n.Name == pod.Spec.NodeName && !outOfService(n)
-		})
+		node := named[pod.Spec.NodeName]
+		orphaned := pod.Spec.NodeName != "" && (node == nil || outOfService(*node))
 		ended := orphaned || pod.DeletionTimestamp != nil && time.Now().After(pod.DeletionTimestamp.Time)
 		if ended && metav1.GetControllerOf(pod) == nil {
 			kv, err := a.kv()
@@ -378,18 +374,17 @@ func outOfService(n corev1.Node) bool {
 
 // scale creates the pods that Deployments lack.
 func (a api) scale(ctx context.Context, pods []corev1.Pod) error {
-	kept, err := a.inStore(deploymentKind)
+	deployments, err := typedInStore(a, deploymentKind, &typedDeployments)
 	if err != nil {
 		return err
 	}
-	deployments, err := typed[appsv1.Deployment](kept)
-	if err != nil {
-		return err
-	}
-	for i, d := range kept {
-		template := deployments[i].Spec.Template
-		for have := len(podsOf(d, pods)); int64(have) < replicasOf(d); have++ {
-			pod := newPod(d.GetNamespace(), d.GetName()+"-"+uuid.NewString()[:5], "", d.GetKind(), d.GetName())
+	for _, d := range deployments {
+		template, want := d.Spec.Template, 1
+		if d.Spec.Replicas != nil {
+			want = int(*d.Spec.Replicas)
+		}
+		for have := len(controlledBy(d.Kind, d.Namespace, d.Name, pods)); have < want; have++ {
+			pod := newPod(d.Namespace, d.Name+"-"+uuid.NewString()[:5], "", d.Kind, d.Name)
 			pod.Labels, pod.Spec, pod.CreationTimestamp = template.Labels, template.Spec, metav1.Now()
 			made, err := untyped(podKind, &pod)
 			if err == nil {
@@ -405,14 +400,16 @@ func (a api) scale(ctx context.Context, pods []corev1.Pod) error {
 
 // uncordon lets nodes take pods again that Talos has cordoned before they went.
 // https://github.com/siderolabs/talos/blob/v1.13.9/internal/app/machined/pkg/controllers/k8s/node_apply.go#L469
-func (c *cluster) uncordon(a api) error {
-	nodes, err := a.nodes()
+func (c *cluster) uncordon(a api, nodes []corev1.Node) error {
 	for _, o := range nodes {
+		if o.Annotations[constants.AnnotationCordonedKey] == "" {
+			continue
+		}
 		for _, n := range c.daemon.runningNodes(c.id) {
-			if o.Annotations[constants.AnnotationCordonedKey] != "" && n.state().NodeName == o.Name && !n.busy.Load() {
+			if n.state().NodeName == o.Name && !n.busy.Load() {
 				return a.cordon(o.Name, false)
 			}
 		}
 	}
-	return err
+	return nil
 }

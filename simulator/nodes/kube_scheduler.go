@@ -29,10 +29,13 @@ func accepts(n *corev1.Node, pod corev1.PodSpec) bool {
 // https://github.com/kubernetes/kubernetes/blob/v1.36.3/pkg/scheduler/framework/plugins/interpodaffinity/filtering.go
 func place(pod *corev1.Pod, pods []corev1.Pod, nodes []corev1.Node) string {
 	best, least := "", math.MaxInt
+	on := map[string][]*corev1.Pod{}
+	for i := range pods {
+		on[pods[i].Spec.NodeName] = append(on[pods[i].Spec.NodeName], &pods[i])
+	}
+	avoided := func(other *corev1.Pod) bool { return avoids(pod, other) }
 	for i := range nodes {
-		elsewhere := func(p corev1.Pod) bool { return p.Spec.NodeName != nodes[i].Name }
-		beside := slices.DeleteFunc(slices.Clone(pods), elsewhere)
-		avoided := func(other corev1.Pod) bool { return avoids(pod, &other) }
+		beside := on[nodes[i].Name]
 		if len(beside) < least && accepts(&nodes[i], pod.Spec) && !slices.ContainsFunc(beside, avoided) {
 			best, least = nodes[i].Name, len(beside)
 		}

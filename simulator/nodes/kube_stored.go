@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/inferadb/infra/simulator/memo"
 	"github.com/siderolabs/talos/pkg/machinery/constants"
 	"golang.org/x/crypto/nacl/secretbox"
 	coordinationv1 "k8s.io/api/coordination/v1"
@@ -49,7 +50,7 @@ func (a api) seal(k kind, value []byte) ([]byte, error) {
 func (a api) unstored(value []byte) (*object, error) {
 	box, is := bytes.CutPrefix(value, []byte(sealed))
 	if !is {
-		return decoded(value)
+		return decodedOnce(value)
 	}
 	key, err := a.secretsKey()
 	if err != nil {
@@ -59,7 +60,19 @@ func (a api) unstored(value []byte) (*object, error) {
 	if !ok {
 		return nil, errors.New("output array was not large enough for encryption")
 	}
-	return decoded(value)
+	return decodedOnce(value)
+}
+
+// decodedValues has what etcd keeps, which the controllers read twice a second.
+var decodedValues memo.Cache[*object]
+
+// decodedOnce returns an object that belongs to the caller.
+func decodedOnce(value []byte) (*object, error) {
+	shared, err := memo.Decode(&decodedValues, value, decoded)
+	if err != nil {
+		return nil, err
+	}
+	return shared.DeepCopy(), nil
 }
 
 func (a api) secretsKey() (*[32]byte, error) {

@@ -47,6 +47,9 @@ type node struct {
 	pods    []staticPod
 	// promotes is when etcd's member is promoted that the node has joined with; zero after a reboot.
 	promotes time.Time
+	// toEtcd has the certificate of the node's clients of etcd, which etcdAuthority has issued.
+	toEtcd        *tls.Config
+	etcdAuthority *x509.PEMEncodedCertificateAndKey
 }
 
 // startNode boots a machine: its servers listen when it returns, but for etcd, which its cluster starts.

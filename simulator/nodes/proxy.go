@@ -146,7 +146,7 @@ func (d *Daemon) route(r *http.Request) (way, error) {
 		return way, nil
 	}
 	var machines []network.Machine
-	err = d.within(func(_ *store.Store, clouds network.Network) (err error) {
+	err = d.ask(func(_ *store.Store, clouds network.Network) (err error) {
 		machines, err = clouds.Dial(nil, host, port)
 		return err
 	})
