@@ -56,6 +56,8 @@ type Run struct {
 	Lock *lock.Lock
 	// Away are other machines that are being worked on at the same time: no gate asks for them.
 	Away []string
+	// Looks are shared with the runs that work on those; nil if there are none.
+	Looks *Looks
 	// MoreRoom means that the reboots give etcd a larger quota: no gate asks how full its database is.
 	MoreRoom bool
 	// Started are when a control plane's components had started before its reboot.
@@ -187,7 +189,7 @@ func (r *Run) WaitUntilNone(ctx context.Context, passes int, find func(*observe.
 	wait, passed := progress.Begin(ctx, r.Out, r.Gate), 0
 	defer wait.End()
 	for {
-		o := r.Op.Observe(ctx)
+		o := r.Looks.next(ctx, r.Op.Observe)
 		if ctx.Err() != nil {
 			return o, errors.New("interrupted while waiting for the gates")
 		}

@@ -306,10 +306,11 @@ func (r *run) doAll(ctx context.Context, o *observe.Observation, steps []step) e
 	if len(steps) == 1 {
 		return r.doOne(ctx, o, steps[0])
 	}
-	failures := make([]error, len(steps))
+	failures, looks := make([]error, len(steps)), rolling.NewLooks()
 	var work []func()
 	for i, s := range steps {
 		base := *r.Run
+		base.Looks = looks
 		own := &run{Run: &base, synced: r.synced, rendered: r.rendered}
 		for _, other := range steps {
 			if other != s {
