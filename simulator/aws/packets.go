@@ -33,20 +33,10 @@ func (n cloudNetwork) Machines() []network.Machine {
 	return machines
 }
 
-// noted returns what follows from the resources, and finds it out only once while they stay as they are: among hundreds
-// of machines, each is an end of thousands of packets. It is only read.
-func noted[T any](st *store.Store, key any, find func() T) T {
-	value, known := st.Notes()[key].(T)
-	if !known {
-		value = find()
-		st.Notes()[key] = value
-	}
-	return value
-}
-
+// machine and end are noted: among hundreds of machines, each is an end of thousands of packets. They are only read.
 func (n cloudNetwork) machine(r *store.Resource) network.Machine {
 	type key struct{ *store.Resource }
-	return noted(n.store, key{r}, func() network.Machine { return n.describe(r) })
+	return network.Noted(n.store.Notes(), key{r}, func() network.Machine { return n.describe(r) })
 }
 
 func (n cloudNetwork) describe(r *store.Resource) network.Machine {
@@ -73,7 +63,7 @@ type end struct {
 
 func (n cloudNetwork) end(r *store.Resource) end {
 	type key struct{ *store.Resource }
-	return noted(n.store, key{r}, func() end { return end{interfaceOf(n.store, r), r.Region, r.ID} })
+	return network.Noted(n.store.Notes(), key{r}, func() end { return end{interfaceOf(n.store, r), r.Region, r.ID} })
 }
 
 func (e end) operator() bool { return e.vpc == "" }
@@ -134,7 +124,7 @@ func (n cloudNetwork) resolve(from end, name string) *store.Resource {
 // byAddress returns the machines by their addresses, private and public.
 func (n cloudNetwork) byAddress() map[string][]*store.Resource {
 	type key struct{}
-	return noted(n.store, key{}, func() map[string][]*store.Resource {
+	return network.Noted(n.store.Notes(), key{}, func() map[string][]*store.Resource {
 		machines := map[string][]*store.Resource{}
 		for _, r := range n.store.List(instanceType, "") {
 			own := n.end(r)

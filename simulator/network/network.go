@@ -91,6 +91,16 @@ type Network interface {
 // Notes are what was found out about a network. Each package has keys of a type of its own, as in a context.
 type Notes = map[any]any
 
+// Noted returns what is noted under a key, and finds it out if nothing is.
+func Noted[T any](notes Notes, key any, find func() T) T {
+	value, known := notes[key].(T)
+	if !known {
+		value = find()
+		notes[key] = value
+	}
+	return value
+}
+
 // Steady is a network that knows when its machines, or the ways of packets between them, change.
 type Steady interface {
 	// Notes are emptied at each such change.

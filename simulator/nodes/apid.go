@@ -93,10 +93,7 @@ func (n *node) prepare(ctx context.Context, method string) (context.Context, err
 // as long as the client does.
 func (n *node) forward(ctx context.Context, name string) (*node, error) {
 	state := n.state()
-	is := func(s talos.Node) bool {
-		return slices.Contains(append(s.Host.DNSNames(), s.PrivateIP, s.PublicIP), name)
-	}
-	if is(state) {
+	if n.isCalled(name) {
 		return n, nil
 	}
 	if !state.ControlPlane {
@@ -104,11 +101,11 @@ func (n *node) forward(ctx context.Context, name string) (*node, error) {
 	}
 	for {
 		for _, other := range n.daemon.runningNodes(state.Cluster) {
-			if !is(other.state()) {
+			if !other.isCalled(name) {
 				continue
 			}
 			err := n.daemon.ask(func(st *store.Store, clouds network.Network) error {
-				return talos.DialPeer(clouds, st, state.ID, other.state().ID, talosPort)
+				return talos.DialPeer(clouds, st, state.ID, other.id, talosPort)
 			})
 			if err != nil {
 				return nil, status.Errorf(codes.Unavailable, "connection error: desc = %q", "transport: "+err.Error())

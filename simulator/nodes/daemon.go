@@ -13,6 +13,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -341,11 +342,12 @@ func (d *Daemon) running() map[string]*node {
 
 // runningNodes returns the running nodes of a cluster.
 func (d *Daemon) runningNodes(cluster string) []*node {
-	var list []*node
-	for _, n := range d.running() {
-		if n.state().Cluster == cluster {
-			list = append(list, n)
-		}
-	}
-	return list
+	d.mutex.Lock()
+	all := slices.AppendSeq(make([]*node, 0, len(d.nodes)), maps.Values(d.nodes))
+	d.mutex.Unlock()
+	return slices.DeleteFunc(all, func(n *node) bool {
+		n.mutex.Lock()
+		defer n.mutex.Unlock()
+		return n.current.Cluster != cluster
+	})
 }

@@ -166,6 +166,7 @@ func (a api) inEtcd(ctx context.Context, k kind) ([]*object, error) {
 		if strings.HasPrefix(string(o.GetUID()), ofStore) {
 			continue
 		}
+		o = o.DeepCopy()
 		o.SetResourceVersion(fmt.Sprint(pair.ModRevision))
 		list = append(list, o)
 	}

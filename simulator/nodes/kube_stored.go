@@ -46,11 +46,14 @@ func (a api) seal(k kind, value []byte) ([]byte, error) {
 	return secretbox.Seal(append([]byte(sealed), nonce[:]...), value, &nonce, key), nil
 }
 
-// unstored reads what etcd keeps of an object.
+// decodedValues has what etcd keeps, which the controllers read twice a second.
+var decodedValues memo.Cache[*object]
+
+// unstored reads what etcd keeps of an object. The object is shared: who wants to edit it copies it first.
 func (a api) unstored(value []byte) (*object, error) {
 	box, is := bytes.CutPrefix(value, []byte(sealed))
 	if !is {
-		return decodedOnce(value)
+		return memo.Decode(&decodedValues, value, decoded)
 	}
 	key, err := a.secretsKey()
 	if err != nil {
@@ -60,19 +63,7 @@ func (a api) unstored(value []byte) (*object, error) {
 	if !ok {
 		return nil, errors.New("output array was not large enough for encryption")
 	}
-	return decodedOnce(value)
-}
-
-// decodedValues has what etcd keeps, which the controllers read twice a second.
-var decodedValues memo.Cache[*object]
-
-// decodedOnce returns an object that belongs to the caller.
-func decodedOnce(value []byte) (*object, error) {
-	shared, err := memo.Decode(&decodedValues, value, decoded)
-	if err != nil {
-		return nil, err
-	}
-	return shared.DeepCopy(), nil
+	return memo.Decode(&decodedValues, value, decoded)
 }
 
 func (a api) secretsKey() (*[32]byte, error) {

@@ -9,6 +9,7 @@ import (
 	"net"
 	"net/http"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -144,6 +145,15 @@ func (n *node) state() talos.Node {
 	n.mutex.Lock()
 	defer n.mutex.Unlock()
 	return n.current
+}
+
+// isCalled reports whether a name or an address is the node's.
+func (n *node) isCalled(name string) bool {
+	n.mutex.Lock()
+	defer n.mutex.Unlock()
+	own := &n.current
+	return name == own.PrivateIP || name == own.PublicIP ||
+		strings.HasPrefix(name, own.Host.Hostname) && slices.Contains(own.Host.DNSNames(), name)
 }
 
 // update lets the node follow what has changed in the store.

@@ -66,13 +66,13 @@ func Dial(clouds network.Network, memory Memory, from, to string, port int) erro
 
 // DialPeer is Dial between two machines by their ids, and looks at no others: it is for each call that a node forwards.
 func DialPeer(clouds network.Network, memory Memory, from, to string, port int) error {
-	machines, ends := clouds.Machines(), []*node{}
+	machines, ends := machinesOf(clouds), []*node{}
 	for _, id := range []string{from, to} {
-		i := slices.IndexFunc(machines, func(m network.Machine) bool { return m.ID == id })
-		if i < 0 {
+		machine, exists := machines[id]
+		if !exists {
 			return fmt.Errorf("there is no machine %s", id)
 		}
-		n, err := boot(machines[i], memory)
+		n, err := boot(machine, memory)
 		if err != nil {
 			return err
 		}

@@ -25,18 +25,33 @@ type packet struct {
 
 type call struct{ machine, host string }
 
-// knownPaths returns what is left of the paths of earlier looks; nothing of a network that may change at any time.
+// notesOf returns what earlier looks have noted; nothing of a network that may change at any time.
+func notesOf(clouds network.Network) network.Notes {
+	if steady, is := clouds.(network.Steady); is {
+		return steady.Notes()
+	}
+	return network.Notes{}
+}
+
+// machinesOf returns the machines by their ids, as ends of packets: the faults of their disks may be out of date.
+func machinesOf(clouds network.Network) map[string]network.Machine {
+	type key struct{}
+	return network.Noted(notesOf(clouds), key{}, func() map[string]network.Machine {
+		machines := map[string]network.Machine{}
+		for _, m := range clouds.Machines() {
+			machines[m.ID] = m
+		}
+		return machines
+	})
+}
+
+// knownPaths returns what is left of the paths of earlier looks.
 func knownPaths(clouds network.Network, nodes []*node) *paths {
 	type key struct{}
-	notes, count := network.Notes{}, len(nodes)
-	if steady, is := clouds.(network.Steady); is {
-		notes = steady.Notes()
-	}
-	p, known := notes[key{}].(*paths)
-	if !known {
-		p = &paths{make([]config.Provider, count), map[packet][]bool{}, map[call][]network.Machine{}}
-		notes[key{}] = p
-	}
+	count := len(nodes)
+	p := network.Noted(notesOf(clouds), key{}, func() *paths {
+		return &paths{make([]config.Provider, count), map[packet][]bool{}, map[call][]network.Machine{}}
+	})
 	for _, n := range nodes {
 		if p.configs[n.index] == n.config {
 			continue
