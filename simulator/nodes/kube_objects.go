@@ -192,7 +192,8 @@ func (a api) chosen(ctx context.Context, k kind, namespace string, wanted choice
 		return untypedAll(k, slices.DeleteFunc(nodes, func(n corev1.Node) bool { return other(&n, "") }), err)
 	case podKind:
 		pods, err := a.pods(ctx)
-		return untypedAll(k, slices.DeleteFunc(pods, func(p corev1.Pod) bool { return other(&p, p.Spec.NodeName) }), err)
+		pods = slices.DeleteFunc(pods, func(p corev1.Pod) bool { return other(&p, p.Spec.NodeName) })
+		return untypedAll(k, pods, err)
 	}
 	list, err := a.withStatus(ctx, k)
 	return slices.DeleteFunc(list, func(o *object) bool {
@@ -202,7 +203,8 @@ func (a api) chosen(ctx context.Context, k kind, namespace string, wanted choice
 }
 
 func (a api) get(ctx context.Context, p path) (*object, error) {
-	named, err := a.chosen(ctx, p.kind, p.namespace, func(o metav1.Object, _ string) bool { return o.GetName() == p.name })
+	hasName := func(o metav1.Object, _ string) bool { return o.GetName() == p.name }
+	named, err := a.chosen(ctx, p.kind, p.namespace, hasName)
 	if err != nil {
 		return nil, err
 	}

@@ -30,7 +30,8 @@ type clusters struct {
 	network network.Network
 	memory  Memory
 	nodes   []*node
-	// byID has the nodes by their machines, booted those that run by their clusters, planes the control planes of these.
+	// byID has the nodes by their machines, booted those that run by their clusters, and planes the control planes
+	// among these.
 	byID           map[string]*node
 	booted, planes map[string][]*node
 	paths          *paths

@@ -71,10 +71,11 @@ var decodedObjects memo.Cache[*unstructured.Unstructured]
 
 // Decoded returns the content of an object, which belongs to the caller.
 func (o Object) Decoded() (*unstructured.Unstructured, error) {
-	shared, err := memo.Decode(&decodedObjects, []byte(o.Content), func(text []byte) (*unstructured.Unstructured, error) {
+	decode := func(text []byte) (*unstructured.Unstructured, error) {
 		content := &unstructured.Unstructured{}
 		return content, content.UnmarshalJSON(text)
-	})
+	}
+	shared, err := memo.Decode(&decodedObjects, []byte(o.Content), decode)
 	if err != nil {
 		return nil, err
 	}
