@@ -119,8 +119,12 @@ test-mesh: ## Let Cilium's real Cluster Mesh connect two clusters with what the 
 test-nodes: ## Test a Talos cluster of your own: does it answer as day two expects? Only reads. TALOSCONFIG= KUBECONFIG= DESTRUCTIVE=1 wipes etcd
 	TALOSCONFIG='$(TALOSCONFIG)' KUBECONFIG='$(KUBECONFIG)' DESTRUCTIVE='$(DESTRUCTIVE)' \
 	go test -v -count=1 -timeout 3h -tags cluster ./tests/nodes
-bench: tools simulator infra build ## Measure previews, ups and builds, as medians of N=5 runs
-	@$(INFRA) bench --runs '$(or $(N),5)'
+# AGAINST is a line of the shell, which make must not expand. Its preview has the program of `make preview`, and may be on the simulator.
+override AGAINST := $(value AGAINST)
+export AGAINST
+bench: PREVIEW = INFERADB_PROGRAM='$(BIN)/inferadb' $(if $(SIMULATOR_STORE),PULUMI_BACKEND_URL='$(PULUMI_BACKEND_URL)')
+bench: tools simulator infra build ## Measure previews, ups and builds, as medians of N=5 runs. STACK= AGAINST='terraform plan': only that preview, in pairs with a command
+	@$(if $(AGAINST),$(PREVIEW)) $(INFRA) $@ --runs '$(or $(N),5)' --stack '$(STACK)' --against "$$AGAINST"
 # Misspell passes over a function of GitHub's, the tag cost-centre and a wrong key in a test.
 lint: lint-code build infra $(BIN)/govulncheck ## Check what lint-code does, and look for known vulnerabilities, which needs a network
 	go build -o $(BIN)/with-symbols . && $(INFRA) vulnerabilities $(BIN)/govulncheck $(BIN)/with-symbols

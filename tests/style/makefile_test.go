@@ -31,6 +31,32 @@ func TestSnapshotsAreNoSources(t *testing.T) {
 	assert.NotContains(t, sources, "tests")
 }
 
+// TestBenchGetsItsCommandAsTyped runs the target with an infra that prints its arguments and what it reads of its environment.
+func TestBenchGetsItsCommandAsTyped(t *testing.T) {
+	folder, err := filepath.EvalSymlinks(t.TempDir())
+	require.NoError(t, err)
+	require.NoError(t, os.Mkdir(filepath.Join(folder, ".bin"), 0o755))
+	const infra = `printf '%s|' "${INFERADB_PROGRAM-}" "${PULUMI_BACKEND_URL-}" "$@"`
+	require.NoError(t, os.WriteFile(filepath.Join(folder, ".bin", "infra"), []byte(infra), 0o700))
+	makefile, err := filepath.Abs(filepath.Join(repository, "Makefile"))
+	require.NoError(t, err)
+	bench := func(store string, variables ...string) string {
+		command := exec.Command("make", append([]string{
+			"-f", makefile, "-o", "tools", "-o", "simulator", "-o", "infra", "-o", "build", "bench", "POLICY=",
+		}, variables...)...)
+		command.Dir = folder
+		command.Env = []string{"PATH=" + os.Getenv("PATH"), "PULUMI_BACKEND_URL=file://shell", "SIMULATOR_STORE=" + store}
+		output, err := command.Output()
+		require.NoError(t, err)
+		return string(output)
+	}
+	const typed = `terraform -chdir='a  b' plan -var "c=$HOME,$$" $(error expanded) \ #`
+	const flags = "|--policy-pack||bench|--runs|5|--stack|dev|--against|" + typed + "|"
+	assert.Equal(t, folder+"/.bin/inferadb|"+flags, bench("", "STACK=dev", "AGAINST="+typed))
+	assert.Equal(t, folder+"/.bin/inferadb|file://shell"+flags, bench("store", "STACK=dev", "AGAINST="+typed))
+	assert.Equal(t, "||--policy-pack||bench|--runs|3|--stack||--against||", bench("store", "N=3"))
+}
+
 // TestACheckoutKeepsLineEnds clones files as git does on Windows. Manifests are a part of machine configurations, which
 // another line end would change on every control plane.
 func TestACheckoutKeepsLineEnds(t *testing.T) {

@@ -1,5 +1,5 @@
 // Package bench measures what people wait for: previews, ups and destroys on the simulator, which answers at once, and
-// builds. `make bench` runs it.
+// builds; or the preview of a stack in pairs with another command. `make bench` runs it.
 package bench
 
 import (

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"os"
 	"os/exec"
@@ -73,7 +74,7 @@ func medians(all []measurement) measurement {
 }
 
 // median returns the value in the middle, the lower one of two.
-func median[T int | time.Duration](all []measurement, value func(measurement) T) T {
+func median[M any, T cmp.Ordered](all []M, value func(M) T) T {
 	var values []T
 	for _, m := range all {
 		values = append(values, value(m))

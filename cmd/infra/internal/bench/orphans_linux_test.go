@@ -1,0 +1,45 @@
+package bench
+
+import (
+	"os"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// work is a script that takes a tenth of a second of processor time, however busy the machine is, and then says so.
+const work = `while read -r _ _ _ _ _ _ _ _ _ _ _ _ _ user system _ </proc/$$/stat && [ $((user + system)) -lt 10 ]; do :; done
+echo $$ >worked
+`
+
+func TestEveryDescendantCounts(t *testing.T) {
+	require.NoError(t, adoptOrphans())
+	const worked = "until [ -s worked ]; do sleep 0.05; done; "
+	for name, line := range map[string]string{
+		"waited for":          "sh work; true",
+		"left behind":         "sh work &",
+		"killed":              "(sh -c '. ./work; exec sleep 60' &); " + worked + "kill -9 $(cat worked)",
+		"child of one killed": "sh -c 'sh work; exec sleep 60' & " + worked + "kill -9 $!",
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			require.NoError(t, os.WriteFile("work", []byte(work), 0o600))
+			m, err := measureAll(t.Context(), nil, "sh", "-c", line)
+			require.NoError(t, err)
+			assert.GreaterOrEqual(t, m.cpu, 90*time.Millisecond)
+		})
+	}
+}
+
+func TestAProcessThatStaysEndsTheMeasurement(t *testing.T) {
+	limit := orphansLimit
+	orphansLimit = 0
+	_, err := compare(t.Context(), t, "true", "until [ -e end ]; do sleep 0.05; done &")
+	orphansLimit = limit
+	assert.ErrorContains(t, err, "AGAINST: a process that it started still runs")
+	require.NoError(t, os.WriteFile("end", nil, 0o600))
+	_, err = awaitOrphans(time.Minute)
+	assert.NoError(t, err)
+}

@@ -1,0 +1,12 @@
+//go:build !linux
+
+package bench
+
+import (
+	"errors"
+	"time"
+)
+
+func adoptOrphans() error { return errors.New("counting them needs Linux") }
+
+func awaitOrphans(time.Duration) (time.Duration, error) { return 0, nil }
