@@ -152,7 +152,6 @@ policy: $(BIN)/pulumi-analyzer-policy-inferadb ## Build the policy pack, which p
 infra: $(BIN)/infra ## Build the command behind the targets: .bin/infra --help
 plugin: $(BIN)/pulumi-resource-inferadb $(BIN)/pulumi-language-yaml ## Build the plugin for programs in other languages (docs/component.md), and what runs YAML programs
 simulator: .clouds $(BIN)/simulator/simulator-serve ## Build the simulator, in a folder of its own: whoever has it on PATH talks to it
-.PHONY: .clouds
 .clouds: $(BIN)/simulator/simulator policy ; @$< link
 tools: $(BIN)/.tools ## Find, download or build the Pulumi CLI, and build its Go language host. TOOLS=source builds both
 	@test -x $(BIN)/pulumi || tools/tools.sh
