@@ -28,7 +28,7 @@ func TestAWSPeerings(t *testing.T) {
 	p := newAWS(t)
 	send := func(from, to string, port network.Port) (lost error) {
 		p.within(func(st *store.Store) {
-			cloud, ends := p.cloud.Network(st), map[string]network.Machine{}
+			cloud, ends := inClouds(st), map[string]network.Machine{}
 			for _, machine := range cloud.Machines() {
 				ends[machine.Name] = machine
 			}

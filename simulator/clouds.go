@@ -74,7 +74,7 @@ type allClouds struct {
 	hosts map[string]string
 }
 
-// networks does not ask the providers for theirs: a plugin would read the schemas of all of them.
+// networks joins those of the clouds. They are no part of the providers, or a plugin would read all their schemas.
 func networks(st *store.Store, directory string) network.Network {
 	return allClouds{store: st, hosts: readHosts(filepath.Join(directory, "hosts")), clouds: map[string]network.Network{
 		"aws": aws.Network(st), "digitalocean": digitalocean.Network(st), "gcp": gcp.Network(st),

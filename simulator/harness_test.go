@@ -53,7 +53,7 @@ func newHarness(t *testing.T, cloud *schema.Provider, config props) *harness {
 	t.Helper()
 	journal, err := store.Open(t.TempDir())
 	require.NoError(t, err)
-	clouds := provider.Clouds{Network: cloud.Network,
+	clouds := provider.Clouds{Network: inClouds,
 		Reconcile: func(network.Network, *store.Store) error { return nil }}
 	h := &harness{
 		T: t, cloud: cloud, journal: journal,
@@ -249,3 +249,6 @@ func (h *harness) first(st *store.Store, kind string) *store.Resource {
 	list := st.List(h.token(kind), "")
 	return list[slices.IndexFunc(list, func(r *store.Resource) bool { return len(r.Inputs) == 0 })]
 }
+
+// inClouds is the network that the plugins have.
+func inClouds(st *store.Store) network.Network { return networks(st, "") }

@@ -16,7 +16,7 @@ func TestMachinesCallTheirCloud(t *testing.T) {
 		queue := p.create("Queue", "interruption", props{"name": "interruption"})
 		call := func(action, resource string) (err error) {
 			p.within(func(st *store.Store) {
-				clouds := p.cloud.Network(st)
+				clouds := inClouds(st)
 				err = clouds.Call(clouds.Machines()[0], action, resource)
 			})
 			return err
@@ -35,7 +35,7 @@ func TestMachinesCallTheirCloud(t *testing.T) {
 		p.create("Instance", "node", p.machine("node", "us-east4-a", p.controlPlanes))
 		call := func() (err error) {
 			p.within(func(st *store.Store) {
-				clouds := p.cloud.Network(st)
+				clouds := inClouds(st)
 				err = clouds.Call(clouds.Machines()[0], "compute.zones.list", "")
 			})
 			return err

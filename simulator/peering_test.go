@@ -18,7 +18,7 @@ import (
 func (h *harness) send(from, to string, port network.Port) (lost error) {
 	h.Helper()
 	h.within(func(st *store.Store) {
-		clouds, ends := h.cloud.Network(st), map[string]network.Machine{}
+		clouds, ends := inClouds(st), map[string]network.Machine{}
 		for _, machine := range clouds.Machines() {
 			ends[machine.Name] = machine
 		}
@@ -32,7 +32,7 @@ func (h *harness) provider(config props) *harness {
 	h.Helper()
 	other := *h
 	other.inputs, other.outputs = map[string]*structpb.Struct{}, map[string]*structpb.Struct{}
-	clouds := provider.Clouds{Network: h.cloud.Network,
+	clouds := provider.Clouds{Network: inClouds,
 		Reconcile: func(network.Network, *store.Store) error { return nil }}
 	other.server = provider.New(h.cloud, h.journal, clouds, provider.Options{Latency: 0.05})
 	other.configure(config)

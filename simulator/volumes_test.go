@@ -15,7 +15,7 @@ import (
 func (h *harness) driver(do func(s network.Storage, on network.Machine)) {
 	h.Helper()
 	require.NoError(h, h.journal.Do(func(st *store.Store) error {
-		clouds := h.cloud.Network(st)
+		clouds := inClouds(st)
 		do(clouds.(network.Storage), clouds.Machines()[0])
 		return nil
 	}))

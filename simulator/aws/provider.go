@@ -73,7 +73,7 @@ func Provider() *schema.Provider { return served() }
 
 var served = sync.OnceValue(func() *schema.Provider {
 	p := schema.Load("aws", schemaJSON, behaviors, functions)
-	p.CheckConfig, p.Check, p.Connect, p.Network = checkConfig, checkTags, connect, Network
+	p.CheckConfig, p.Check, p.Connect = checkConfig, checkTags, connect
 	p.CatchUp = catchUp
 	return p
 })

@@ -43,7 +43,7 @@ func Provider() *schema.Provider { return served() }
 
 var served = sync.OnceValue(func() *schema.Provider {
 	p := schema.Load("digitalocean", schemaJSON, behaviors, functions)
-	p.Connect, p.Network = connect, Network
+	p.Connect = connect
 	return p
 })
 

@@ -63,7 +63,7 @@ func Provider() *schema.Provider { return served() }
 
 var served = sync.OnceValue(func() *schema.Provider {
 	p := schema.Load("gcp", schemaJSON, behaviors, functions)
-	p.Check, p.Connect, p.Network, p.Defaults = checkLabels, connect, Network, store.Values{"project": Project}
+	p.Check, p.Connect, p.Defaults = checkLabels, connect, store.Values{"project": Project}
 	p.CatchUp = catchUp
 	return p
 })

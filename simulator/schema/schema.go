@@ -32,8 +32,6 @@ type Provider struct {
 	Check func(*Call) []Problem `json:"-"`
 	// Connect looks at every resource that is created or changed, with those that it refers to.
 	Connect func(*Call, []*store.Resource) error `json:"-"`
-	// Network is the provider's part of what Talos sees; nil for a provider without machines.
-	Network func(*store.Store) network.Network `json:"-"`
 	// CatchUp does what the cloud does by itself between two calls, and reports whether machines have started; nil if
 	// that is nothing.
 	CatchUp func(*Call) (started bool) `json:"-"`
