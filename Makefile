@@ -29,7 +29,7 @@ kubeconfig talosconfig: COMMENT = $(if $(TTL),--ttl '$(TTL)') $(if $(FOR),--for 
 kubeconfig: COMMENT += $(if $(LOGIN),--login)
 upgrade apply renew repair replace-machines rotate: DAY_TWO = $(if $(TALOS),--talos '$(TALOS)') $(if $(KUBERNETES),--kubernetes '$(KUBERNETES)') $(if $(CLUSTER),--cluster '$(CLUSTER)') $(if $(MACHINE),--machine '$(MACHINE)') $(if $(REBOOT),--reboot) $(if $(DRY_RUN),--dry-run)
 ##@ On the simulator: no account, nothing configured
-demo: tools .clouds $(BIN)/inferadb$(FIRST) ## Bring a stack up on the simulator, check it, destroy it. STACK=production PROVIDER= KEEP=1 LATENCY=1
+demo: tools .clouds $(wildcard $(BIN)/simulator/simulator-serve) $(BIN)/inferadb$(FIRST) ## Bring a stack up on the simulator, check it, destroy it. STACK=production PROVIDER= KEEP=1 LATENCY=1
 	@$(BIN)/simulator/simulator demo $(DEMO) $(if $(KEEP),--keep) --latency '$(LATENCY)'
 preview-simulated: tools simulator infra build ## Show what a pull request would. STACK=production PROVIDER= SUMMARY=comment.md
 	@$(INFRA) preview-simulated $(DEMO) $(COMMENT)

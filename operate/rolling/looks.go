@@ -22,7 +22,7 @@ type Looks struct {
 func NewLooks() *Looks { return &Looks{turn: make(chan struct{}, 1)} }
 
 // next returns a look that has begun after the call, so that no gate passes on what was seen earlier. The observation
-// is the caller's, and what it points to is only read.
+// is the caller's, and what it points to is only read. A caller may wait for two looks: one under way, and its own.
 func (l *Looks) next(ctx context.Context, look func(context.Context) *observe.Observation) *observe.Observation {
 	if l == nil {
 		return look(ctx)
