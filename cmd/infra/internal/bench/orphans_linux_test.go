@@ -34,12 +34,15 @@ func TestEveryDescendantCounts(t *testing.T) {
 }
 
 func TestAProcessThatStaysEndsTheMeasurement(t *testing.T) {
-	limit := orphansLimit
-	orphansLimit = 0
-	_, err := compare(t.Context(), t, "true", "until [ -e end ]; do sleep 0.05; done &")
-	orphansLimit = limit
-	assert.ErrorContains(t, err, "AGAINST: a process that it started still runs")
-	require.NoError(t, os.WriteFile("end", nil, 0o600))
-	_, err = awaitOrphans(time.Minute)
-	assert.NoError(t, err)
+	const stays = "until [ -e end ]; do sleep 0.05; done &"
+	for side, lines := range map[string][2]string{"the preview": {stays, "true"}, "AGAINST": {"true", stays}} {
+		limit := orphansLimit
+		orphansLimit = 0
+		_, err := compare(t.Context(), t, lines[0], lines[1])
+		orphansLimit = limit
+		assert.ErrorContains(t, err, side+": a process that it started still runs")
+		require.NoError(t, os.WriteFile("end", nil, 0o600))
+		_, err = awaitOrphans(time.Minute)
+		assert.NoError(t, err)
+	}
 }

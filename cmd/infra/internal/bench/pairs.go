@@ -1,11 +1,11 @@
 package bench
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
 	"slices"
 	"strings"
@@ -48,11 +48,25 @@ func (c Comparison) Run(ctx context.Context, out, progress io.Writer) error {
 }
 
 func (c Comparison) pair(ctx context.Context) (p pair, err error) {
-	var complaints bytes.Buffer
-	if p.preview, err = measureAll(ctx, &complaints, c.Preview...); err != nil {
-		return p, failed(ctx, "the preview", err, complaints.String())
+	// With a buffer instead of a pipe, the preview would last until the last of its descendants has ended.
+	reader, writer, err := os.Pipe()
+	if err != nil {
+		return p, err
 	}
-	if p.against, err = measureAll(ctx, nil, "sh", "-c", c.Against); err != nil {
+	defer reader.Close()
+	complaints := make(chan []byte, 1)
+	go func() {
+		text, _ := io.ReadAll(reader)
+		complaints <- text
+	}()
+	p.preview, err = measureAll(ctx, writer, c.Preview...)
+	writer.Close()
+	if err != nil {
+		_ = reader.SetReadDeadline(time.Now().Add(time.Second))
+		return p, failed(ctx, "the preview", err, string(<-complaints))
+	}
+	// The command may be the preview of another checkout, which has a program of its own.
+	if p.against, err = measureAll(ctx, nil, "env", "-u", "INFERADB_PROGRAM", "sh", "-c", c.Against); err != nil {
 		return p, failed(ctx, "AGAINST", err, "Its output is not kept, because it may have secrets.")
 	}
 	return p, nil

@@ -29,6 +29,12 @@ func TestTheSidesRunInTurn(t *testing.T) {
 	assert.NotContains(t, printed, "hunter2")
 }
 
+func TestOnlyThePreviewHasTheProgramOfThisCheckout(t *testing.T) {
+	t.Setenv("INFERADB_PROGRAM", "ours")
+	_, err := compare(t.Context(), t, `test "$INFERADB_PROGRAM" = ours`, `test -z "$INFERADB_PROGRAM"`)
+	assert.NoError(t, err)
+}
+
 func TestASideThatFailsEndsTheMeasurement(t *testing.T) {
 	printed, err := compare(t.Context(), t, "echo there is no stack >&2; exit 2", "touch ran")
 	assert.Regexp(t, `(?s)^the preview: exit status 2; .*\nthere is no stack$`, err)

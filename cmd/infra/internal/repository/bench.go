@@ -55,6 +55,10 @@ func benchAgainst(c *cobra.Command, stack, against string, pairs int) error {
 	if err != nil {
 		return err
 	}
+	// Make has put the command into both, and the plugins of the preview need not know it.
+	if err := errors.Join(os.Unsetenv("AGAINST"), os.Unsetenv("MAKEFLAGS")); err != nil {
+		return err
+	}
 	preview := []string{infra, "preview", "--stack", stack}
 	for _, name := range []string{cli.FlagPolicyPack, cli.FlagLogs} {
 		if flag := c.Flag(name); flag.Changed {
