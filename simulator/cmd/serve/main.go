@@ -1,6 +1,6 @@
-// Command serve is `simulator serve`: it serves the nodes' APIs until a signal ends it. It is a binary of its own because
-// a first demo needs neither etcd nor all types of Kubernetes, which take minutes to compile and slow the start of each
-// plugin.
+// Command serve is `simulator serve`: it serves the nodes' APIs until a signal ends it. It is a binary of its own
+// because a first demo needs neither etcd nor all types of Kubernetes, which are slow to compile and slow the start of
+// each plugin.
 package main
 
 import (
