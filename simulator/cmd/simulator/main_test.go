@@ -1,9 +1,11 @@
 package main
 
 import (
+	"os/exec"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 )
 
 // TestFormerNames uses the commands and the variable of the first version of the simulator.
@@ -25,4 +27,14 @@ func TestTheDemoGivesRolesWithLaterVersionsToo(t *testing.T) {
 
 func TestServeNamesWhatIsNotBuilt(t *testing.T) {
 	assert.ErrorContains(t, run("simulator", []string{"serve"}), "simulator-serve: no such file or directory; run: make simulator")
+}
+
+// TestAFirstDemoCompilesNoNodes keeps what only `serve` needs out of this binary.
+func TestAFirstDemoCompilesNoNodes(t *testing.T) {
+	packages, err := exec.Command("go", "list", "-deps", ".").Output()
+	require.NoError(t, err)
+	assert.Contains(t, string(packages), "infra/simulator/talos\n")
+	for _, slow := range []string{"go.etcd.io/", "k8s.io/client-go/kubernetes"} {
+		assert.NotContains(t, string(packages), slow)
+	}
 }
