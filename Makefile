@@ -98,12 +98,14 @@ cost: infra ## Show what a stack costs per month at list price. STACK= PROVIDER=
 # Collecting garbage less often takes a quarter off the tests and their linking. For compiling the SDKs it would take too much memory.
 WAITING := ./tests/nodes ./cmd/infra ./operate/... ./simulator/nodes/...
 GO_TEST := env -u MAKEFLAGS GOGC=400 go test
+# The second make would escape the dollars in ARGS once more.
+test: export LIFECYCLE_FLAGS = $(ARGS)
 test: tools simulator infra plugin build ## Run every test
 	@$(MAKE) --keep-going --jobs 2 .test-lifecycle .test-packages
 .PHONY: .test-lifecycle .test-packages .clouds
-.test-lifecycle: ; @$(GO_TEST) -v -timeout 50m $(ARGS) ./tests/lifecycle
+.test-lifecycle: ; @$(GO_TEST) -v -timeout 50m $(value LIFECYCLE_FLAGS) ./tests/lifecycle
 .test-packages:
-	@status=0; $(GO_TEST) -timeout 30m -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(WAITING) || status=1; \
+	@trap 'exit 130' INT; status=0; $(GO_TEST) -timeout 30m -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) $(WAITING) || status=1; \
 	nice -n 3 $(GO_TEST) -timeout 30m $$(go list ./... | grep -vxF "$$(go list $(WAITING) ./tests/lifecycle)") || status=1; \
 	for tool in charts kubernetes versions; do $(GO_TEST) -C tools/$$tool ./... || status=1; done; exit $$status
 test-long: tools simulator infra plugin ## Run the tests of many minutes: every procedure for running clusters, upgrades, every edit of a running stack

@@ -82,3 +82,16 @@ func TestACheckoutKeepsLineEnds(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, text, string(copied))
 }
+
+// TestTheLifecycleTestsGetTheirFlags: they pass through two makes, from the command line or from the environment.
+func TestTheLifecycleTestsGetTheirFlags(t *testing.T) {
+	const flags = "ARGS=-run TestLife$ -count=1"
+	for _, given := range []struct{ argument, variable string }{{flags, "A="}, {"A=", flags}} {
+		command := exec.Command("make", "-n", "-o", "tools", "-o", "simulator", "-o", "infra", "-o", "plugin", "-o", "build",
+			"test", given.argument)
+		command.Dir, command.Env = repository, []string{"PATH=" + os.Getenv("PATH"), given.variable}
+		output, err := command.Output()
+		require.NoError(t, err)
+		assert.Contains(t, string(output), ` -run TestLife\$ -count=1 ./tests/lifecycle`)
+	}
+}
