@@ -238,11 +238,11 @@ func (a api) reachesNode(own *talos.Node, to talos.Node, port string) bool {
 	if err != nil || !to.Up || number != talosPort && number != kubeletPort {
 		return false
 	}
-	return a.node.daemon.within(func(st *store.Store, clouds network.Network) error {
+	return a.node.daemon.ask(func(st *store.Store, clouds network.Network) error {
 		if own.ID == to.ID {
 			return talos.DialFromPod(clouds, st, to.ID, number)
 		}
-		return talos.Dial(clouds, st, own.ID, to.ID, number)
+		return talos.DialPeer(clouds, st, own.ID, to.ID, number)
 	}) == nil
 }
 
