@@ -86,7 +86,7 @@ func run(m *testing.M) int {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
-	for _, tool := range []string{"pulumi", "pulumi-language-go", "pulumi-analyzer-policy-inferadb", "infra", "simulator/simulator-serve", "simulator/pulumi-resource-talos"} {
+	for _, tool := range []string{"pulumi", "pulumi-language-go", "pulumi-analyzer-policy-inferadb", "infra", "simulator/simulator", "simulator/simulator-serve", "simulator/pulumi-resource-talos"} {
 		// 1 is X_OK. A look by package os would make the result depend on the time at which the tool was linked.
 		if err := syscall.Access(filepath.Join(repository, ".bin", tool), 1); err != nil {
 			fmt.Fprintf(os.Stderr, ".bin/%s: %v; run: make tools simulator infra\n", tool, err)
