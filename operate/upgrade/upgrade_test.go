@@ -65,28 +65,26 @@ func isUpgraded(s *rollingtest.Simulated) {
 	assert.NotContains(s.T, s.File(), deployed.UpgradeKey)
 }
 
-// hold takes the lock of the cluster for somebody else, as often as the returned function is called.
+// hold takes the lock of the cluster for somebody else, as often as the returned function is called. It tries again:
+// the last holder may write at the same time, and a control plane that reboots takes its connections with it.
 func hold(s *rollingtest.Simulated) func() {
 	s.T.Helper()
 	leases, holder := s.Kubernetes().CoordinationV1().Leases(clients.SystemNamespace), "another-host-1"
-	return func() {
-		for {
-			held := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Name: lock.LockName}}
-			_, err := leases.Create(context.Background(), held, metav1.CreateOptions{})
-			if apierrors.IsAlreadyExists(err) {
-				held, err = leases.Get(context.Background(), lock.LockName, metav1.GetOptions{})
-			}
-			if err == nil {
-				held.Spec = coordinationv1.LeaseSpec{HolderIdentity: &holder, LeaseDurationSeconds: new(int32(1)),
-					RenewTime: &metav1.MicroTime{Time: time.Now()}}
-				_, err = leases.Update(context.Background(), held, metav1.UpdateOptions{})
-			}
-			if !apierrors.IsConflict(err) {
-				assert.NoError(s.T, err)
-				return
-			}
+	take := func(ctx context.Context) error {
+		held := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Name: lock.LockName}}
+		_, err := leases.Create(ctx, held, metav1.CreateOptions{})
+		if err == nil || apierrors.IsAlreadyExists(err) {
+			held, err = leases.Get(ctx, lock.LockName, metav1.GetOptions{})
 		}
+		if err != nil {
+			return err
+		}
+		held.Spec = coordinationv1.LeaseSpec{HolderIdentity: &holder, LeaseDurationSeconds: new(int32(1)),
+			RenewTime: &metav1.MicroTime{Time: time.Now()}}
+		_, err = leases.Update(ctx, held, metav1.UpdateOptions{})
+		return err
 	}
+	return func() { s.Eventually(take) }
 }
 
 // TestUpgrade meets what can be in the way of an upgrade, one after the other, and goes on each time.
@@ -173,7 +171,10 @@ func isRefused(s *rollingtest.Simulated, worker string) {
 			renew()
 		}
 	})
-	upgrade(s, progress.Locked, "another-host-1 works on this cluster now", accepted)
+	upgrade(s, progress.Locked, "another-host-1 works on this cluster now", func(u *Upgrade) {
+		accepted(u)
+		u.Renew = 2 * time.Second // On a busy computer, a renewal takes longer than four of the usual intervals.
+	})
 	stop()
 	alive.Wait()
 	s.Fault("workers-1", "no-image")
