@@ -74,6 +74,8 @@ type Cluster struct {
 	pools    map[string]string
 	made     int
 	log      []string
+	// timed is the log with the time of each line.
+	timed strings.Builder
 }
 
 // clusters counts the clusters of the process: each has addresses of its own.
@@ -97,6 +99,7 @@ func Start(t testing.TB, o Options) *Cluster {
 	for i := range o.Workers {
 		c.make(fmt.Sprintf("%s-%s-%d", c.Name, Workers, i), Workers)
 	}
+	t.Cleanup(c.printLog)
 	c.Serve()
 	t.Cleanup(func() { require.NoError(t, c.Close()) })
 	require.NoError(t, journal.Do(func(st *store.Store) error {
@@ -126,11 +129,18 @@ func (c *Cluster) Close() error {
 
 // Write takes a line of the daemon.
 func (c *Cluster) Write(line []byte) (int, error) {
-	c.t.Logf("%s %s", time.Now().Format("05.000"), line)
 	c.mutex.Lock()
 	defer c.mutex.Unlock()
 	c.log = append(c.log, strings.TrimSpace(string(line)))
+	fmt.Fprintf(&c.timed, "%s %s", time.Now().Format("15:04:05.000"), line)
 	return len(line), nil
+}
+
+// printLog comes last, so that hundreds of lines do not hide why a test has failed.
+func (c *Cluster) printLog() {
+	c.mutex.Lock()
+	defer c.mutex.Unlock()
+	c.t.Logf("what the nodes did:\n%s", &c.timed)
 }
 
 // Log returns what has happened, in order: "<machine>: down", "<machine>: up, …", "<node>: cordoned", and each request
