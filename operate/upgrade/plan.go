@@ -167,8 +167,16 @@ func versionPath(component, runs, target string) (problem, remedy string) {
 }
 
 // describe writes the steps for people: one line for each kind.
-func describe(steps []step, target cluster.Upgrade) []string {
+func (r *run) describe(o *observe.Observation, steps []step) []string {
 	var lines []string
+	target, pace := r.Target, "one at a time"
+	for i := range steps {
+		if len(r.nextBatch(o, steps[i:])) > 1 {
+			pace = fmt.Sprintf("workers of a stateless pool up to %d at a time, all others one at a time",
+				r.MaxUnavailable)
+			break
+		}
+	}
 	add := func(format string, kind stepKind, component string, version string) {
 		var names []string
 		for _, s := range steps {
@@ -181,7 +189,7 @@ func describe(steps []step, target cluster.Upgrade) []string {
 		}
 	}
 	add("finish what was interrupted%s: %s", finishNode, "", "")
-	add("Talos %s, one at a time, with a drain and a reboot each: %s", upgradeTalos, "", target.Talos)
+	add("Talos %s, "+pace+", with a drain and a reboot each: %s", upgradeTalos, "", target.Talos)
 	for _, component := range observe.Components {
 		add(component+" %s: %s", upgradeComponent, component, target.Kubernetes)
 	}

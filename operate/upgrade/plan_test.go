@@ -276,14 +276,17 @@ func TestWhatIsInTheWay(t *testing.T) {
 }
 
 // TestHowManyWorkersGoAtOnce: as many of a stateless pool as may be away, and of a stateful one a single one.
+// The plan says which.
 func TestHowManyWorkersGoAtOnce(t *testing.T) {
 	o := observetest.Observe(t)
 	steps := plan(o, rollingtest.Target)
-	r := &run{Run: &rolling.Run{Settings: &rolling.Settings{MaxUnavailable: 5}}}
+	r := &run{Run: &rolling.Run{Settings: &rolling.Settings{MaxUnavailable: 5, Target: rollingtest.Target}}}
 	assert.Len(t, r.nextBatch(o, steps), 1, "a control plane")
 	assert.Len(t, r.nextBatch(o, steps[3:]), 2)
+	assert.Contains(t, r.describe(o, steps)[0], "Talos v1.14.8, workers of a stateless pool up to 5 at a time, all others one")
 	o.Cluster.Want.Pools[0].Workload = cluster.Stateful
 	assert.Len(t, r.nextBatch(o, steps[3:]), 1)
+	assert.Contains(t, r.describe(o, steps)[0], "Talos v1.14.8, one at a time, with a drain")
 }
 
 // TestHowManyPodsCanBeReady in a cluster that is too small for its Deployments, and on machines that a group has ended.

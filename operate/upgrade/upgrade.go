@@ -183,7 +183,7 @@ func (u *Upgrade) preflight(ctx context.Context, runs []*run) (int, error) {
 			"scaling groups\n", r.Op.Cluster.Name,
 			u.Target.Talos, u.Target.Kubernetes, len(o.ControlPlanes()), len(o.Nodes)-len(o.ControlPlanes()),
 			len(o.GroupNodes))
-		for _, line := range slices.Concat(describe(steps, u.Target), describeImages(o, u.Target),
+		for _, line := range slices.Concat(r.describe(o, steps), describeImages(o, u.Target),
 			describeRendered(o, steps), describeManifests(o)) {
 			fmt.Fprintln(u.Out, "  "+line)
 		}
