@@ -22,6 +22,7 @@ func Run(root string, runs int, quick []string, out, progress io.Writer) error {
 		return err
 	}
 	defer os.RemoveAll(scratch)
+	countOrphans(progress)
 	b := &bench{root: root, scratch: scratch, runs: runs, quick: quick}
 	b.table = tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	b.row("what", "median", "memory")

@@ -4,12 +4,14 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 )
 
@@ -25,21 +27,44 @@ func (m measurement) times() string {
 	return fmt.Sprintf("%.1f s, CPU %.1f s", m.wall.Seconds(), m.cpu.Seconds())
 }
 
-// measure runs a command to its end.
-func measure(command *exec.Cmd) (measurement, error) {
-	var output bytes.Buffer
-	command.Stdout, command.Stderr = &output, &output
-	from := time.Now()
+// orphansLimit is how long a process may outlive the command that started it.
+var orphansLimit = 10 * time.Second
+
+// countOrphans lets processor time include the plugins that nobody waits for, or warns that it cannot.
+func countOrphans(progress io.Writer) {
+	if err := adoptOrphans(); err != nil {
+		fmt.Fprintln(progress, "warning: processor time lacks the processes that their parent does not wait for:", err)
+	}
+}
+
+// timed runs a command to its end, and tells its id when it has started. Its processor time is that of all its
+// descendants. Its wall time ends with the command itself, as a person's waiting does.
+func timed(command *exec.Cmd, started func(pid int)) (measurement, error) {
+	others, from := children(), time.Now()
 	if err := command.Start(); err != nil {
 		return measurement{}, err
 	}
-	stop, processes := make(chan struct{}), make(chan map[string]process)
-	go func() { processes <- watch(command.Process.Pid, stop) }()
-	err := command.Wait()
-	wall := time.Since(from)
+	started(command.Process.Pid)
+	if err := command.Wait(); err != nil {
+		return measurement{}, err
+	}
+	m := measurement{wall: time.Since(from)}
+	orphans, err := awaitOrphans(others, orphansLimit)
+	m.cpu = command.ProcessState.UserTime() + command.ProcessState.SystemTime() + orphans
+	return m, err
+}
+
+// measure times a command, and watches its processes meanwhile.
+func measure(command *exec.Cmd) (measurement, error) {
+	var output bytes.Buffer
+	command.Stdout, command.Stderr = &output, &output
+	var watching sync.WaitGroup
+	var processes map[string]process
+	stop := make(chan struct{})
+	m, err := timed(command, func(pid int) { watching.Go(func() { processes = watch(pid, stop) }) })
 	close(stop)
-	m := measurement{wall: wall, processes: <-processes}
-	m.cpu = command.ProcessState.UserTime() + command.ProcessState.SystemTime()
+	watching.Wait()
+	m.processes = processes
 	if err != nil {
 		return m, fmt.Errorf("%s: %w\n%s", strings.Join(command.Args, " "), err, output.String())
 	}
@@ -151,6 +176,17 @@ func processorTime(stat string) time.Duration {
 	user, _ := strconv.Atoi(fields[11])
 	system, _ := strconv.Atoi(fields[12])
 	return time.Duration(user+system) * 10 * time.Millisecond
+}
+
+// children returns those of this process, also the ones that have ended and were not waited for.
+func children() []int {
+	var own []int
+	for pid, p := range readProcesses() {
+		if p.parent == os.Getpid() {
+			own = append(own, pid)
+		}
+	}
+	return own
 }
 
 func descends(processes map[int]process, pid, root int) bool {

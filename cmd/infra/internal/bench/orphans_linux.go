@@ -1,8 +1,8 @@
 package bench
 
 import (
-	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"golang.org/x/sys/unix"
@@ -14,13 +14,16 @@ import (
 // https://man7.org/linux/man-pages/man2/PR_SET_CHILD_SUBREAPER.2const.html
 func adoptOrphans() error { return unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) }
 
-// awaitOrphans waits until this process has no child, and returns the processor time of those that it had.
-func awaitOrphans(limit time.Duration) (cpu time.Duration, err error) {
+// awaitOrphans waits until this process has no children but the others, and returns the processor time of those that
+// it had.
+func awaitOrphans(others []int, limit time.Duration) (cpu time.Duration, err error) {
 	for from := time.Now(); ; {
-		var usage unix.Rusage
-		switch pid, err := unix.Wait4(-1, nil, unix.WNOHANG, &usage); {
-		case errors.Is(err, unix.ECHILD):
+		orphans := slices.DeleteFunc(children(), func(pid int) bool { return slices.Contains(others, pid) })
+		if len(orphans) == 0 {
 			return cpu, nil
+		}
+		var usage unix.Rusage
+		switch pid, err := unix.Wait4(orphans[0], nil, unix.WNOHANG, &usage); {
 		case err != nil:
 			return 0, err
 		case pid > 0:

@@ -2,6 +2,7 @@ package bench
 
 import (
 	"os"
+	"os/exec"
 	"testing"
 	"time"
 
@@ -26,9 +27,13 @@ func TestEveryDescendantCounts(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
 			require.NoError(t, os.WriteFile("work", []byte(work), 0o600))
-			m, err := measureAll(t.Context(), nil, "sh", "-c", line)
+			m, err := timedQuietly(t.Context(), nil, "sh", "-c", line)
 			require.NoError(t, err)
 			assert.GreaterOrEqual(t, m.cpu, 90*time.Millisecond)
+			require.NoError(t, os.Remove("worked"))
+			m, err = measure(exec.Command("sh", "-c", line))
+			require.NoError(t, err)
+			assert.GreaterOrEqual(t, m.cpu, 90*time.Millisecond, "in the tables too")
 		})
 	}
 }
@@ -42,7 +47,17 @@ func TestAProcessThatStaysEndsTheMeasurement(t *testing.T) {
 		orphansLimit = limit
 		assert.ErrorContains(t, err, side+": a process that it started still runs")
 		require.NoError(t, os.WriteFile("end", nil, 0o600))
-		_, err = awaitOrphans(time.Minute)
+		_, err = awaitOrphans(nil, time.Minute)
 		assert.NoError(t, err)
 	}
+}
+
+// TestAServerBesideIsNoOrphan: the simulated nodes run while a status is measured.
+func TestAServerBesideIsNoOrphan(t *testing.T) {
+	server := exec.Command("sleep", "60")
+	require.NoError(t, server.Start())
+	_, err := measure(exec.Command("true"))
+	assert.NoError(t, err)
+	require.NoError(t, server.Process.Kill())
+	assert.ErrorContains(t, server.Wait(), "killed")
 }

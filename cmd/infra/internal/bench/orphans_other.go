@@ -9,4 +9,4 @@ import (
 
 func adoptOrphans() error { return errors.New("counting them needs Linux") }
 
-func awaitOrphans(time.Duration) (time.Duration, error) { return 0, nil }
+func awaitOrphans([]int, time.Duration) (time.Duration, error) { return 0, nil }

@@ -28,9 +28,7 @@ type pair struct{ preview, against measurement }
 
 // Run runs both sides in turn, and prints their times and ratios. The first pair fills caches, and does not count.
 func (c Comparison) Run(ctx context.Context, out, progress io.Writer) error {
-	if err := adoptOrphans(); err != nil {
-		fmt.Fprintln(progress, "warning: processor time lacks the processes that their parent does not wait for:", err)
-	}
+	countOrphans(progress)
 	fmt.Fprintln(progress, "Running a pair that does not count ...")
 	if _, err := c.pair(ctx); err != nil {
 		return err
@@ -59,14 +57,14 @@ func (c Comparison) pair(ctx context.Context) (p pair, err error) {
 		text, _ := io.ReadAll(reader)
 		complaints <- text
 	}()
-	p.preview, err = measureAll(ctx, writer, c.Preview...)
+	p.preview, err = timedQuietly(ctx, writer, c.Preview...)
 	writer.Close()
 	if err != nil {
 		_ = reader.SetReadDeadline(time.Now().Add(time.Second))
 		return p, failed(ctx, "the preview", err, string(<-complaints))
 	}
 	// The command may be the preview of another checkout, which has a program of its own.
-	if p.against, err = measureAll(ctx, nil, "env", "-u", "INFERADB_PROGRAM", "sh", "-c", c.Against); err != nil {
+	if p.against, err = timedQuietly(ctx, nil, "env", "-u", "INFERADB_PROGRAM", "sh", "-c", c.Against); err != nil {
 		return p, failed(ctx, "AGAINST", err, "Its output is not kept, because it may have secrets.")
 	}
 	return p, nil
@@ -81,24 +79,13 @@ func failed(ctx context.Context, side string, err error, more string) error {
 		strings.TrimSpace(more))
 }
 
-// orphansLimit is how long a process may outlive the command that started it.
-var orphansLimit = 10 * time.Second
-
-// measureAll runs a command without input and output. Its processor time is that of all its descendants. Its wall time
-// ends with the command itself, as a person's waiting does.
-func measureAll(ctx context.Context, stderr io.Writer, arguments ...string) (measurement, error) {
+// timedQuietly times a command without input and output. Nothing watches it, which would take processor time too.
+func timedQuietly(ctx context.Context, stderr io.Writer, arguments ...string) (measurement, error) {
 	command := exec.CommandContext(ctx, arguments[0], arguments[1:]...)
 	// A terminal sends Ctrl-C to the command itself. Killed, Terraform would leave its state locked.
 	command.Cancel = nil
 	command.Stderr = stderr
-	from := time.Now()
-	if err := command.Run(); err != nil {
-		return measurement{}, err
-	}
-	m := measurement{wall: time.Since(from)}
-	orphans, err := awaitOrphans(orphansLimit)
-	m.cpu = command.ProcessState.UserTime() + command.ProcessState.SystemTime() + orphans
-	return m, err
+	return timed(command, func(int) {})
 }
 
 // columns are the figures of a pair.
