@@ -3,6 +3,7 @@
 package bench
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -22,7 +23,7 @@ func Run(root string, runs int, quick []string, out, progress io.Writer) error {
 		return err
 	}
 	defer os.RemoveAll(scratch)
-	countOrphans(progress)
+	includeOrphans(progress)
 	b := &bench{root: root, scratch: scratch, runs: runs, quick: quick}
 	b.table = tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	b.row("what", "median", "memory")
@@ -38,7 +39,7 @@ func Run(root string, runs int, quick []string, out, progress io.Writer) error {
 	} {
 		fmt.Fprintf(progress, "Measuring %s, %d times ...\n", part.title, runs)
 		if err := part.measure(); err != nil {
-			return err
+			return errors.Join(err, b.table.Flush()) // What was measured until then has taken minutes.
 		}
 	}
 	return b.table.Flush()

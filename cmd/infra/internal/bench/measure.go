@@ -1,7 +1,6 @@
 package bench
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"io"
@@ -30,15 +29,15 @@ func (m measurement) times() string {
 // orphansLimit is how long a process may outlive the command that started it.
 var orphansLimit = 10 * time.Second
 
-// countOrphans lets processor time include the plugins that nobody waits for, or warns that it cannot.
-func countOrphans(progress io.Writer) {
+// includeOrphans lets processor time include the plugins that nobody waits for, or warns that it cannot.
+func includeOrphans(progress io.Writer) {
 	if err := adoptOrphans(); err != nil {
 		fmt.Fprintln(progress, "warning: processor time lacks the processes that their parent does not wait for:", err)
 	}
 }
 
 // timed runs a command to its end, and tells its id when it has started. Its processor time is that of all its
-// descendants. Its wall time ends with the command itself, as a person's waiting does.
+// descendants. Its wall time ends with the command itself, as a person's waiting does, if its output is a file or none.
 func timed(command *exec.Cmd, started func(pid int)) (measurement, error) {
 	others, from := children(), time.Now()
 	if err := command.Start(); err != nil {
@@ -56,19 +55,39 @@ func timed(command *exec.Cmd, started func(pid int)) (measurement, error) {
 
 // measure times a command, and watches its processes meanwhile.
 func measure(command *exec.Cmd) (measurement, error) {
-	var output bytes.Buffer
-	command.Stdout, command.Stderr = &output, &output
+	reader, writer, err := os.Pipe()
+	if err != nil {
+		return measurement{}, err
+	}
+	defer reader.Close()
+	command.Stdout, command.Stderr = writer, writer
+	output := collect(reader)
 	var watching sync.WaitGroup
 	var processes map[string]process
 	stop := make(chan struct{})
 	m, err := timed(command, func(pid int) { watching.Go(func() { processes = watch(pid, stop) }) })
+	writer.Close()
 	close(stop)
 	watching.Wait()
 	m.processes = processes
 	if err != nil {
-		return m, fmt.Errorf("%s: %w\n%s", strings.Join(command.Args, " "), err, output.String())
+		return m, fmt.Errorf("%s: %w\n%s", strings.Join(command.Args, " "), err, output())
 	}
 	return m, nil
+}
+
+// collect reads a pipe, and returns the function that gives its text. With a buffer instead of a pipe, a command would
+// last until the last of its descendants has ended.
+func collect(pipe *os.File) func() string {
+	all := make(chan []byte, 1)
+	go func() {
+		text, _ := io.ReadAll(pipe)
+		all <- text
+	}()
+	return func() string {
+		_ = pipe.SetReadDeadline(time.Now().Add(time.Second))
+		return string(<-all)
+	}
 }
 
 // repeat measures a command several times, and returns the medians.
@@ -178,7 +197,7 @@ func processorTime(stat string) time.Duration {
 	return time.Duration(user+system) * 10 * time.Millisecond
 }
 
-// children returns those of this process, also the ones that have ended and were not waited for.
+// children returns the ids of this process's children, also of those that have ended and were not waited for.
 func children() []int {
 	var own []int
 	for pid, p := range readProcesses() {

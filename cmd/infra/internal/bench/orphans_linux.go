@@ -14,8 +14,8 @@ import (
 // https://man7.org/linux/man-pages/man2/PR_SET_CHILD_SUBREAPER.2const.html
 func adoptOrphans() error { return unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) }
 
-// awaitOrphans waits until this process has no children but the others, and returns the processor time of those that
-// it had.
+// awaitOrphans waits until this process has no children but the others, which it had before a command, and returns the
+// processor time of those that have ended.
 func awaitOrphans(others []int, limit time.Duration) (cpu time.Duration, err error) {
 	for from := time.Now(); ; {
 		orphans := slices.DeleteFunc(children(), func(pid int) bool { return slices.Contains(others, pid) })

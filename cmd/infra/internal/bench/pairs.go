@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 	"text/tabwriter"
-	"time"
 )
 
 // Comparison is a preview, and the command that it is measured against.
@@ -28,7 +27,7 @@ type pair struct{ preview, against measurement }
 
 // Run runs both sides in turn, and prints their times and ratios. The first pair fills caches, and does not count.
 func (c Comparison) Run(ctx context.Context, out, progress io.Writer) error {
-	countOrphans(progress)
+	includeOrphans(progress)
 	fmt.Fprintln(progress, "Running a pair that does not count ...")
 	if _, err := c.pair(ctx); err != nil {
 		return err
@@ -46,22 +45,16 @@ func (c Comparison) Run(ctx context.Context, out, progress io.Writer) error {
 }
 
 func (c Comparison) pair(ctx context.Context) (p pair, err error) {
-	// With a buffer instead of a pipe, the preview would last until the last of its descendants has ended.
 	reader, writer, err := os.Pipe()
 	if err != nil {
 		return p, err
 	}
 	defer reader.Close()
-	complaints := make(chan []byte, 1)
-	go func() {
-		text, _ := io.ReadAll(reader)
-		complaints <- text
-	}()
+	complaints := collect(reader)
 	p.preview, err = timedQuietly(ctx, writer, c.Preview...)
 	writer.Close()
 	if err != nil {
-		_ = reader.SetReadDeadline(time.Now().Add(time.Second))
-		return p, failed(ctx, "the preview", err, string(<-complaints))
+		return p, failed(ctx, "the preview", err, complaints())
 	}
 	// The command may be the preview of another checkout, which has a program of its own.
 	if p.against, err = timedQuietly(ctx, nil, "env", "-u", "INFERADB_PROGRAM", "sh", "-c", c.Against); err != nil {
