@@ -236,11 +236,19 @@ func (r *Run) InTheWay(o *observe.Observation) []gates.Finding {
 	return r.Blocking(found)
 }
 
-// Command returns a make target on the stack as a person types it again, with the gates that were accepted.
+// Command returns a make target on the stack as a person types it again, with the gates that were accepted and
+// the number of workers that may be away.
 func (s *Settings) Command(target string) string {
 	text := "make " + target + " STACK=" + s.Stack.Name
+	var flags []string
 	if len(s.Accept) > 0 {
-		text += " ARGS='--accept=" + strings.Join(s.Accept, ",") + "'"
+		flags = append(flags, "--accept="+strings.Join(s.Accept, ","))
+	}
+	if s.MaxUnavailable > 1 {
+		flags = append(flags, fmt.Sprint("--max-unavailable=", s.MaxUnavailable))
+	}
+	if len(flags) > 0 {
+		text += " ARGS='" + strings.Join(flags, " ") + "'"
 	}
 	return text
 }
