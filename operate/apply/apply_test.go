@@ -120,7 +120,15 @@ func (a *applying) withReboots() {
 		command.Run(ctx), out)
 	assert.Empty(a.T, a.recorded, "not before all of them run their configuration")
 	a.Fault("workers-1", "no-return")
-	a.run(progress.Stopped, observetest.ClusterName+"-workers-1: it did not come back in 2s", func(c *Apply) { c.Reboot, c.Node = true, 2*time.Second })
+	a.run(progress.Stopped, observetest.ClusterName+"-workers-1: it did not come back in 2s", func(c *Apply) {
+		c.Reboot = true
+		c.Out.(*rollingtest.Hooked).Hook = func(line string) {
+			if strings.Contains(line, "workers-1: rebooting") { // What comes before gets its time.
+				c.Node = 2 * time.Second
+			}
+			a.AwaitShutdowns()
+		}
+	})
 	a.Fault("workers-1", "none")
 	a.Eventually(func(ctx context.Context) error { _, err := a.Talos("workers-1").Version(ctx); return err })
 	a.run(0, observetest.ClusterName+"-workers-1: finish what was interrupted", func(c *Apply) { c.Reboot = true })

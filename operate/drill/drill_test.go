@@ -172,16 +172,16 @@ func TestACutEndsWithoutItsCommand(t *testing.T) {
 	require.NoError(t, err)
 	began := time.Now()
 	require.NoError(t, CutOff(t.Context(), k, began.Add(3*time.Second)))
+	s.isGivenBack(t)
+	assert.Greater(t, time.Since(began), 3*time.Second)
+
+	require.NoError(t, CutOff(t.Context(), k, time.Now().Add(time.Hour)))
 	found := gates.Findings(s.sfo1.Observe(), func(g gates.Gate) bool { return g.Upgrade })
 	require.Len(t, found, 1)
 	assert.Contains(t, found[0].String(), "a drill cuts its pods off until ")
 	assert.Contains(t, found[0].String(), "make drill STACK=staging END=1")
 	out := &rollingtest.Hooked{}
 	rollingtest.Ends(t, progress.Refused, "refused by drill: a drill cuts its pods off", s.drill(t, out).Run(t.Context()), out)
-	s.isGivenBack(t)
-	assert.Greater(t, time.Since(began), 3*time.Second)
-
-	require.NoError(t, CutOff(t.Context(), k, time.Now().Add(time.Hour)))
 	out = &rollingtest.Hooked{}
 	rollingtest.Ends(t, 0, "sfo1 is given back", s.drill(t, out).End(t.Context()), out)
 	s.isGivenBack(t)

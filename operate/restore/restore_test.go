@@ -76,7 +76,10 @@ func loseQuorum(s *rollingtest.Simulated, suffixes ...string) {
 				return errors.New(gates.WhyNoEtcd(n))
 			}
 		}
-		assert.Contains(s.T, fmt.Sprint(gates.EtcdFindings(o)), "etcd has lost its quorum")
+		// The third follows its lost leader until an election is due.
+		if found := fmt.Sprint(gates.EtcdFindings(o)); !strings.Contains(found, "etcd has lost its quorum") {
+			return fmt.Errorf("no finding says that etcd has lost its quorum: %s", found)
+		}
 		return nil
 	})
 }
@@ -106,6 +109,7 @@ func TestRestore(t *testing.T) {
 			}
 		}))
 		require.True(t, reached, step)
+		s.AwaitShutdowns()
 		s.ControlPlanes(func(o *observe.Observation) error {
 			if found := gates.CheckReach(o); len(found) > 0 {
 				return errors.New(found[0].Problem)

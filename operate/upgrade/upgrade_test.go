@@ -111,28 +111,31 @@ func TestUpgrade(t *testing.T) {
 
 	said = upgrade(s, progress.Stopped, worker.Name+": Talos: the drain did not end in 3s: default/ledger-0: Cannot evict pod as it would "+
 		"violate the pod's disruption budget. The disruption budget ledger", func(u *Upgrade) {
-		u.Accept, u.Drain = []string{"drain"}, 3*time.Second
+		u.Accept = []string{"drain"}
+		u.Out.(*rollingtest.Hooked).Hook = func(line string) {
+			if strings.Contains(line, worker.Name+": installing") { // The control planes before it get their time.
+				u.Drain = 3 * time.Second
+			}
+		}
 	})
 	assert.Contains(t, said, worker.Name+": Talos v1.14.8 is installed; from now on any reboot starts it")
 	assert.Equal(t, "", s.Listed(3).Kubernetes.Cordoned, "it is as it was")
 	free()
 
 	s.Fault("workers-0", "old-version")
-	upgrade(s, progress.Stopped, worker.Name+": Talos: it came back with Talos v1.13.8: the new version did not start", func(u *Upgrade) {
+	said = upgrade(s, progress.Stopped, worker.Name+": Talos: it came back with Talos v1.13.8: the new version did not start", func(u *Upgrade) {
 		u.MaxUnavailable = 2
 	})
+	assert.Contains(t, said, "continue with: make upgrade STACK=staging ARGS='--max-unavailable=2'")
 	assert.Equal(t, "v1.14.8", s.Observe().Nodes[4].Talos, "the other worker went at the same time")
 	assert.Equal(t, drain.ByUpgrade, s.Listed(3).Kubernetes.Cordoned)
 	require.NoError(t, newUpgrade(s, &rollingtest.Hooked{}).Abandon(t.Context()))
 	assert.Equal(t, "", s.Listed(3).Kubernetes.Cordoned, "no other command would do it")
 	assert.Equal(t, s.Began, s.File())
-	begun := false
 	upgrade(s, 0, worker.Name+": waiting for an earlier installation to end", func(u *Upgrade) {
 		u.Out.(*rollingtest.Hooked).Hook = func(line string) {
-			begun = begun || strings.Contains(line, "is marked")
-			if _, image, is := strings.Cut(line, worker.Name+": fetching factory"); begun && is {
-				image, _, _ = strings.Cut(image, " ")
-				installs(s, "workers-0", "factory"+image)
+			if strings.Contains(line, worker.Name+": installing") {
+				installs(s, "workers-0", s.Installer(rollingtest.Target.Talos))
 			}
 		}
 	})
@@ -171,9 +174,11 @@ func isRefused(s *rollingtest.Simulated, worker string) {
 			renew()
 		}
 	})
+	defer alive.Wait()
+	defer stop()
 	upgrade(s, progress.Locked, "another-host-1 works on this cluster now", func(u *Upgrade) {
 		accepted(u)
-		u.Renew = 2 * time.Second // On a busy computer, a renewal takes longer than four of the usual intervals.
+		u.Renew = 2 * time.Second // On a busy computer, a renewal takes longer than the usual 200 ms of a lock.
 	})
 	stop()
 	alive.Wait()
@@ -277,6 +282,7 @@ func TestAKilledUpgradeGoesOn(t *testing.T) {
 		}()
 		<-done
 		require.NoError(t, err, out.String())
+		s.AwaitShutdowns()
 		hold(s)()
 	}
 	assert.Greater(t, len(seen), 12)

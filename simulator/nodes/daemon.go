@@ -320,6 +320,17 @@ func (d *Daemon) reboot(machine string) error {
 	return nil
 }
 
+// Leaving returns the machines that have taken a call which ends in a reboot, and still answer.
+func (d *Daemon) Leaving() []string {
+	var names []string
+	for _, n := range d.running() {
+		if n.busy.Load() {
+			names = append(names, n.name)
+		}
+	}
+	return names
+}
+
 func (d *Daemon) cluster(id string) *cluster {
 	d.mutex.Lock()
 	defer d.mutex.Unlock()

@@ -157,14 +157,23 @@ func (h *harness) evicts(k *kubernetes.Clientset) {
 			Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": "ledger"}}},
 	}, metav1.CreateOptions{})
 	require.NoError(t, err)
-	_, err = k.CoreV1().Nodes().Patch(t.Context(), worker, types.MergePatchType,
-		[]byte(`{"spec":{"unschedulable":true}}`), metav1.PatchOptions{})
+	nodes, err := k.CoreV1().Nodes().List(t.Context(), metav1.ListOptions{})
 	require.NoError(t, err)
+	cordon := func(which func(name string) bool) {
+		for _, n := range nodes.Items {
+			_, err := k.CoreV1().Nodes().Patch(t.Context(), n.Name, types.MergePatchType,
+				fmt.Appendf(nil, `{"spec":{"unschedulable":%t}}`, which(n.Name)), metav1.PatchOptions{})
+			require.NoError(t, err)
+		}
+	}
+	// The first pod finds no other node, so the budget stays used up however late the second is asked for.
+	cordon(func(string) bool { return true })
 	evict := func(name string) error {
 		return pods.EvictV1(t.Context(), &policyv1.Eviction{ObjectMeta: metav1.ObjectMeta{Name: name, Namespace: "default"}})
 	}
 	require.NoError(t, evict("ledger-0"))
 	assert.True(t, apierrors.IsTooManyRequests(evict("ledger-1")))
+	cordon(func(name string) bool { return name == worker })
 	h.eventually(func() error { return evict("ledger-1") })
 	h.eventually(func() error {
 		left, err := pods.List(t.Context(), metav1.ListOptions{FieldSelector: "spec.nodeName=" + worker})

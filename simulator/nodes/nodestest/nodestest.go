@@ -305,6 +305,18 @@ func (c *Cluster) Report(suffix string) talos.NodeStatus {
 	return found
 }
 
+// AwaitShutdowns waits until the machines that were told to reboot have gone down. Until then they look healthy, and
+// would go in the middle of what a test does next.
+func (c *Cluster) AwaitShutdowns() {
+	c.t.Helper()
+	c.Eventually(func(context.Context) error {
+		if leaving := c.daemon.Leaving(); len(leaving) > 0 {
+			return fmt.Errorf("%s did not go down", strings.Join(leaving, ", "))
+		}
+		return nil
+	})
+}
+
 // Eventually waits until a question is answered without an error.
 func (c *Cluster) Eventually(question func(context.Context) error) {
 	c.t.Helper()
