@@ -200,8 +200,7 @@ func TestRepair(t *testing.T) {
 func expectRemoved(s *rollingtest.Simulated, suffix string) {
 	s.T.Helper()
 	n := s.Observe().Node(observetest.ClusterName + "-" + suffix)
-	require.NoError(s.T, s.Talos("control-plane-0").EtcdRemoveMemberByID(s.T.Context(),
-		&machine.EtcdRemoveMemberByIDRequest{MemberId: n.Etcd.ID}))
+	s.RemoveMember("control-plane-0", n.Etcd.ID)
 	s.ControlPlanes(func(o *observe.Observation) error {
 		if n := o.Node(n.Name); !n.EtcdEnded || len(o.Members) != 2 {
 			return errors.New(gates.WhyNoEtcd(n))

@@ -163,10 +163,15 @@ func TestMembers(t *testing.T) {
 	h := newCluster(t)
 	c := h.Talos("control-plane-0")
 	remove := func(through string, id uint64) {
-		require.NoError(t, c.EtcdRemoveMemberByID(h.on(through), &machine.EtcdRemoveMemberByIDRequest{MemberId: id}))
+		h.RemoveMember(through, id)
 		if through == "control-plane-2" {
-			_, err := c.EtcdStatus(h.on(through))
-			require.Error(t, err, "a member that has removed itself")
+			// If another member was asked, this one hears of it a moment later.
+			h.eventually(func() error {
+				if _, err := c.EtcdStatus(h.on(through)); err == nil {
+					return errors.New("a member that has removed itself still has a status")
+				}
+				return nil
+			})
 		}
 		h.Healthy("control-plane-0", "control-plane-1")
 	}

@@ -121,6 +121,17 @@ func (c *Cluster) Outputs(region string) []byte {
 	return bytes.TrimSpace(text)
 }
 
+// RemoveMember has a control plane remove a member of etcd. Talos asks any member for it, and one that removes itself
+// may stop before it answers. So the caller looks whether it is gone.
+// https://github.com/siderolabs/talos/blob/v1.13.9/internal/pkg/etcd/etcd.go#L156
+func (c *Cluster) RemoveMember(through string, id uint64) {
+	c.t.Helper()
+	err := c.Talos(through).EtcdRemoveMemberByID(c.t.Context(), &machine.EtcdRemoveMemberByIDRequest{MemberId: id})
+	if err != nil {
+		require.ErrorContains(c.t, err, "etcdserver: server stopped")
+	}
+}
+
 // Healthy waits until the etcd of all control planes, or of the named ones, is one cluster of just these, in which all
 // vote and follow a leader.
 func (c *Cluster) Healthy(suffixes ...string) {
