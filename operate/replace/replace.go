@@ -61,6 +61,8 @@ type replacement struct {
 	node *observe.Node
 	// left reports whether the node has left already: an earlier run has come so far.
 	left bool
+	// begun reports whether an earlier run was about to have it leave, and it still answers.
+	begun bool
 	// hangs reports whether the machine was named and hangs.
 	hangs       bool
 	differences []string
@@ -161,8 +163,8 @@ func (r *Replace) checkMachine(runs []*rolling.Run) error {
 		strings.Join(names, ", "))
 }
 
-// plan returns the machines to replace: those that have left already first, then control planes, the leader of etcd as
-// the last of them, then workers.
+// plan returns the machines to replace: first those that have left already or were about to, then control planes, the
+// leader of etcd as the last of them, then workers.
 func (r *Replace) plan(o *observe.Observation, machines MachineStates) []replacement {
 	var all []replacement
 	for _, n := range o.Order() {
@@ -172,8 +174,9 @@ func (r *Replace) plan(o *observe.Observation, machines MachineStates) []replace
 			continue
 		}
 		all = append(all, replacement{node: n, left: hasLeft(o, n), hangs: r.Machine == n.Name && hangs(o, n),
-			differences: state.Differences})
+			begun: wasToLeave(o, n) && n.TalosError == "", differences: state.Differences})
 	}
+	slices.SortStableFunc(all, func(a, b replacement) int { return observe.TrueFirst(a.begun, b.begun) })
 	slices.SortStableFunc(all, func(a, b replacement) int { return observe.TrueFirst(a.left, b.left) })
 	return all
 }
@@ -194,6 +197,13 @@ func hasLeft(o *observe.Observation, n *observe.Node) bool {
 		return !o.IsMember(n.Name)
 	}
 	return n.Kubernetes == nil || n.Kubernetes.Cordoned == drain.ByUpgrade
+}
+
+// wasToLeave reports whether this command has drained a node and noted that it leaves. It may have been killed before
+// it asked for the reset, or the reset may have failed. A node whose reset runs ignores a second one.
+// https://github.com/siderolabs/talos/blob/v1.13.9/internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_controller.go#L116
+func wasToLeave(o *observe.Observation, n *observe.Node) bool {
+	return o.IsLeaving(n) && strings.HasPrefix(o.Leaving[n.Name], "make replace-machines ")
 }
 
 // hangs reports whether a node neither answers nor runs pods. While Kubernetes finds it ready, it may be the route to
@@ -231,6 +241,12 @@ func (r *Replace) problems(
 	} else {
 		found = append(found, r.Blocking(gates.Findings(o, func(g gates.Gate) bool { return g.Name == "drain" }))...)
 	}
+	for i, f := range found {
+		if n := o.Node(f.Node); n != nil && wasToLeave(o, n) && hangs(o, n) && !hasLeft(o, n) {
+			found[i].Remedy = fmt.Sprintf("it hangs, and goes only by its name: %s MACHINE=%s",
+				r.Command("replace-machines"), n.Name)
+		}
+	}
 	for _, one := range work {
 		if one.node.ControlPlane && len(o.ControlPlanes()) == 1 {
 			found = append(found, gates.Finding{Gate: "etcd", Level: gates.Degraded, Node: one.node.Name,
@@ -249,7 +265,8 @@ func (r *Replace) leaveOut(run *rolling.Run, o *observe.Observation, work []repl
 	for _, one := range work {
 		n := one.node
 		named := r.Machine == n.Name && (one.hangs || !n.ControlPlane || n.TalosError == "")
-		if one.left || named && slices.ContainsFunc(found, func(f gates.Finding) bool { return f.Node == n.Name }) {
+		faulty := slices.ContainsFunc(found, func(f gates.Finding) bool { return f.Node == n.Name })
+		if one.left || one.begun || named && faulty {
 			run.Away = append(run.Away, n.Name)
 		}
 	}
@@ -268,6 +285,9 @@ func describeReplacements(o *observe.Observation, work []replacement, unfinished
 		}
 		if len(parts) == 0 {
 			parts = append(parts, "a new machine like this one")
+		}
+		if one.begun {
+			parts = append(parts, "an earlier run has begun with it")
 		}
 		switch {
 		case one.left:
