@@ -87,12 +87,12 @@ func (d *Daemon) pipe(way way, here, there net.Conn) {
 	case <-said:
 	case <-d.ctx.Done():
 	case <-heard:
-		if way.to.gone() {
-			there.Close()
-			d.halfOpen(way.to.id, said)
-		}
 	}
 	there.Close()
+	// Either copy may be the first to notice that the machine has gone.
+	if way.to.gone() {
+		d.halfOpen(way.to.id, said)
+	}
 }
 
 // halfOpen keeps a connection whose machine has gone without a word, as kexec does. The client learns of it when it
