@@ -218,8 +218,10 @@ func TestAWSGroups(t *testing.T) {
 
 	p.mustUpdate("LaunchTemplate", template, p.template("d29ybGQ="))
 	assert.Equal(t, map[string]int{"aGVsbG8=": 6}, p.census("Instance", "userDataBase64"), "a version changes no machine")
-	renewed := p.pool(template, "2", "t4g.medium", "m6g.large")
+	renewed, spelled := p.pool(template, "2", "t4g.medium", "m6g.large"), p.pool(template, "1", "t4g.medium", "m6g.large")
 	t.Setenv("SIMULATOR_DENIED_ACTIONS", "autoscaling:StartInstanceRefresh")
+	spelled["mixedInstancesPolicy"].(map[string]any)["instancesDistribution"].(map[string]any)["spotInstancePools"] = 0
+	assert.NoError(t, p.updated("Group", group, spelled), "to give what the state has already starts no refresh")
 	assert.ErrorContains(t, p.updated("Group", group, renewed), "not authorized to perform: autoscaling:StartInstanceRefresh")
 	t.Setenv("SIMULATOR_DENIED_ACTIONS", "")
 	p.mustUpdate("Group", group, renewed)

@@ -171,14 +171,15 @@ func catchUp(c *schema.Call) (started bool) {
 
 // refreshes reports whether the update starts an instance refresh, by the provider's rules:
 // https://registry.terraform.io/providers/hashicorp/aws/5.100.0/docs/resources/autoscaling_group#triggers-2
+// It asks for changes against the state, and not against the former inputs:
+// https://github.com/hashicorp/terraform-provider-aws/blob/v5.100.0/internal/service/autoscaling/group.go
+// (resourceGroupUpdate)
 func (g *group) refreshes() bool {
 	triggers := []string{"launchTemplate", "mixedInstancesPolicy"}
 	if slices.Contains(g.call.Inputs.Object("instanceRefresh").Strings("triggers"), "tag") {
 		triggers = append(triggers, "tags")
 	}
-	return slices.ContainsFunc(triggers, func(name string) bool {
-		return !reflect.DeepEqual(g.call.Old[name], g.call.Inputs[name])
-	})
+	return slices.ContainsFunc(triggers, func(name string) bool { return slices.Contains(g.call.Changed, name) })
 }
 
 func deleteGroup(c *schema.Call) error {

@@ -142,18 +142,23 @@ func (s *Server) Diff(ctx context.Context, in *pulumirpc.DiffRequest) (*pulumirp
 	if problems := r.customize(); len(problems) > 0 {
 		return nil, refused("diffing", r.call.Name, errors.New(problems[0].Reason))
 	}
-	found := changes{}
-	diffFields("", r.Fields, withComputed(r.Fields, r.call.Old, r.call.State), r.call.Inputs, false, found)
+	found, changed := r.compare(r.call.State)
 	var replace []string
 	if r.Behavior.Diff != nil {
-		var changed []string
-		for path := range found {
-			changed = appendOnce(changed, property(path))
-		}
-		slices.Sort(changed)
 		replace = r.Behavior.Diff(r.call, changed)
 	}
 	return found.response(replace), nil
+}
+
+// compare returns how the inputs differ from the old ones with their state, and the properties in which they do.
+func (r request) compare(state store.Values) (found changes, changed []string) {
+	found = changes{}
+	diffFields("", r.Fields, withComputed(r.Fields, r.call.Old, state), r.call.Inputs, false, found)
+	for path := range found {
+		changed = appendOnce(changed, property(path))
+	}
+	slices.Sort(changed)
+	return found, changed
 }
 
 // customize returns what the provider refuses when it compares: a refresh compares the inputs of the state, which may
@@ -374,6 +379,7 @@ func (s *Server) update(r request, st *store.Store) error {
 		return fmt.Errorf("%s does not exist", r.call.ID)
 	}
 	r.call.Old, r.call.State = existing.Inputs.Clone(), r.overlay(existing.State)
+	_, r.call.Changed = r.compare(existing.State.Clone())
 	if err := r.call.Connect(); err != nil {
 		return err
 	}

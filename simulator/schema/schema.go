@@ -177,6 +177,9 @@ type Call struct {
 	// Inputs are the checked inputs; Old are those of the last operation. On Delete, Inputs and State are what the
 	// cloud has, and Old is the state as the engine knows it, which may be older.
 	Inputs, Old store.Values
+	// Changed are the properties that an Update changes, as Diff finds them: an input that was left out before is no
+	// change if the state has its value.
+	Changed []string
 	// Stays is set by a creation of what the account keeps when the program is gone.
 	Stays bool
 	// State is the resource's outputs. On Create it starts as the inputs and defaults, on Update as the previous state
