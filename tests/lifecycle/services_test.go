@@ -48,6 +48,9 @@ func TestLongServicesForARunningCluster(t *testing.T) {
 			s.settled()
 
 			s.set("pools", `[{"name":"data","size":"small","count":2,"workload":"stateful"}]`)
+			if cloud == "digitalocean" { // Its web is a named node.
+				s.set("acknowledge", `["pool-drained:inferadb-dev-nyc1-web"]`)
+			}
 			s.up()
 			o.isHealthySoon(1) // The controllers that served the last scaling group are still there.
 			s.destroy()
