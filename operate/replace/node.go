@@ -128,6 +128,9 @@ func (r *Replace) retire(
 		}
 	}
 	ready, err := run.PrepareRestart(ctx, o, n)
+	if err != nil && wasToLeave(o, n) {
+		return nil, err // Its reset may be running.
+	}
 	if err != nil {
 		return nil, errors.Join(err, run.Restore(context.WithoutCancel(ctx), n))
 	}

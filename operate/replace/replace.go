@@ -130,6 +130,9 @@ func (r *Replace) preflight(ctx context.Context) (bool, error) {
 	for _, run := range runs {
 		o := run.Look(ctx)
 		work := r.plan(o, machines)
+		if err := r.checkKilled(ctx, run, work); err != nil {
+			return false, err
+		}
 		if len(work) > 0 && work[0].hangs {
 			r.hangs = r.Machine
 		}
@@ -199,13 +202,6 @@ func hasLeft(o *observe.Observation, n *observe.Node) bool {
 	return n.Kubernetes == nil || n.Kubernetes.Cordoned == drain.ByUpgrade
 }
 
-// wasToLeave reports whether this command has drained a node and noted that it leaves. It may have been killed before
-// it asked for the reset, or the reset may have failed. A node whose reset runs ignores a second one.
-// https://github.com/siderolabs/talos/blob/v1.13.9/internal/app/machined/pkg/runtime/v1alpha1/v1alpha1_controller.go#L116
-func wasToLeave(o *observe.Observation, n *observe.Node) bool {
-	return o.IsLeaving(n) && strings.HasPrefix(o.Leaving[n.Name], "make replace-machines ")
-}
-
 // hangs reports whether a node neither answers nor runs pods. While Kubernetes finds it ready, it may be the route to
 // it. Where the others do not know, it is not decided.
 func hangs(o *observe.Observation, n *observe.Node) bool {
@@ -242,9 +238,8 @@ func (r *Replace) problems(
 		found = append(found, r.Blocking(gates.Findings(o, func(g gates.Gate) bool { return g.Name == "drain" }))...)
 	}
 	for i, f := range found {
-		if n := o.Node(f.Node); n != nil && wasToLeave(o, n) && hangs(o, n) && !hasLeft(o, n) {
-			found[i].Remedy = fmt.Sprintf("it hangs, and goes only by its name: %s MACHINE=%s",
-				r.Command("replace-machines"), n.Name)
+		if n := o.Node(f.Node); n != nil && wasToLeave(o, n) && f.Gate == "leaving" {
+			found[i].Remedy = r.howToGoOn(n)
 		}
 	}
 	for _, one := range work {
@@ -261,12 +256,12 @@ func (r *Replace) problems(
 // leaveOut has the gates not ask after machines that are away on purpose, nor after the one that was named if it has a
 // fault: it is to go. A control plane that runs and does not answer stays: nobody can have it leave etcd.
 func (r *Replace) leaveOut(run *rolling.Run, o *observe.Observation, work []replacement) {
-	found := run.InTheWay(o)
-	for _, one := range work {
+	found, begun := run.InTheWay(o), firstBegun(work)
+	for i, one := range work {
 		n := one.node
 		named := r.Machine == n.Name && (one.hangs || !n.ControlPlane || n.TalosError == "")
 		faulty := slices.ContainsFunc(found, func(f gates.Finding) bool { return f.Node == n.Name })
-		if one.left || one.begun || named && faulty {
+		if one.left || i == begun || named && faulty {
 			run.Away = append(run.Away, n.Name)
 		}
 	}
@@ -316,6 +311,8 @@ func (r *Replace) describeOthers(o *observe.Observation, work []replacement, mac
 		planned := slices.ContainsFunc(work, func(one replacement) bool { return one.node == n })
 		switch {
 		case planned || r.Machine != "":
+		case wasToLeave(o, n):
+			lines = append(lines, n.Name+" was about to leave; "+r.howToGoOn(n))
 		case len(machines[n.Name].Differences) > 0:
 			lines = append(lines, fmt.Sprintf("%s stays: %s, and its disk may have the only copy of data; once there "+
 				"is another: make replace-machines STACK=%s MACHINE=%[1]s", n.Name,

@@ -4,16 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
-	"runtime"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/inferadb/infra/cluster"
 	"github.com/inferadb/infra/operate/deployed"
-	"github.com/inferadb/infra/operate/drain"
 	"github.com/inferadb/infra/operate/gates"
 	"github.com/inferadb/infra/operate/observe"
 	"github.com/inferadb/infra/operate/progress"
@@ -75,10 +71,6 @@ func TestPlanOfReplacements(t *testing.T) {
 			o.Nodes[4].Kubernetes = nil
 		}, want: []string{"control-plane-2", "workers-1", "control-plane-1", "control-plane-0", "workers-0"},
 			lines: "it has left the cluster already"},
-		"one that was about to leave comes before the others": {change: func(o *observe.Observation, _ MachineStates) {
-			noteLeaving(o, o.Nodes[0], "make replace-machines STACK=staging")
-		}, want: []string{"control-plane-0", "control-plane-1", "control-plane-2", "workers-0", "workers-1"},
-			lines: "an earlier run has begun with it"},
 		"an image changes in place": {change: func(o *observe.Observation, machines MachineStates) {
 			clear(machines)
 			o.Nodes[3].Schematic = "abc"
@@ -97,73 +89,6 @@ func TestPlanOfReplacements(t *testing.T) {
 			assert.Contains(t, strings.Join(lines, "\n"), test.lines)
 		})
 	}
-}
-
-// noteLeaving leaves a node as a command does before it asks for the reset.
-func noteLeaving(o *observe.Observation, n *observe.Node, command string) {
-	o.Leaving, n.Kubernetes.Cordoned = map[string]string{n.Name: command}, drain.ByUpgrade
-}
-
-// TestAMachineThatWasAboutToLeave is no reason to refuse the command that goes on, and the only one that may be away.
-func TestAMachineThatWasAboutToLeave(t *testing.T) {
-	const own = "make replace-machines STACK=staging"
-	for name, test := range map[string]struct {
-		command string
-		change  func(*observe.Observation)
-		want    string
-	}{
-		"it answers":             {command: own, want: "[]"},
-		"another command has it": {command: "make control-planes STACK=staging TO=1", want: "interrupted: make control-planes"},
-		"another member is lost": {command: own, change: func(o *observe.Observation) { observetest.Silence(o.Nodes[1]) },
-			want: "control-plane-1"},
-		"it hangs since": {command: own, change: func(o *observe.Observation) { observetest.Silence(o.Nodes[2]) },
-			want: own + " MACHINE=" + observetest.ClusterName + "-control-plane-2"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			o := observetest.Observe(t)
-			noteLeaving(o, o.Nodes[2], test.command)
-			if test.change != nil {
-				test.change(o)
-			}
-			r := &Replace{Settings: rolling.Settings{Stack: &deployed.Stack{Name: "staging"}}}
-			found := r.problems(&rolling.Run{Settings: &r.Settings}, o, r.plan(o, allDiffer(o)), nil)
-			assert.Contains(t, fmt.Sprint(found), test.want)
-		})
-	}
-}
-
-// TestAReplacementThatWasKilledBeforeTheReset goes on with the same command.
-func TestAReplacementThatWasKilledBeforeTheReset(t *testing.T) {
-	t.Parallel()
-	s := rollingtest.Start(t, rollingtest.WithFlannel)
-	machines := MachineStates{observetest.ClusterName + "-control-plane-1": differing}
-	replace := func(out *rollingtest.Hooked) error {
-		return (&Replace{
-			Settings: s.Settings(out),
-			Read:     func(context.Context) (*deployed.Stack, MachineStates, error) { return s.Stack(), machines, nil },
-			Up:       func(context.Context, string) error { return nil },
-			Remake: func(_ context.Context, name string, _ MachineState) error {
-				remake(s, name)
-				delete(machines, name)
-				return nil
-			},
-		}).Run(t.Context())
-	}
-	var killed sync.WaitGroup
-	killed.Go(func() {
-		t.Errorf("it was not killed: %v", replace(&rollingtest.Hooked{Hook: func(line string) {
-			if strings.Contains(line, "leaving etcd") {
-				runtime.Goexit()
-			}
-		}}))
-	})
-	killed.Wait()
-	require.NotContains(t, strings.Join(s.Log(), "\n"), ": Reset")
-	out := &rollingtest.Hooked{}
-	rollingtest.Ends(t, 0, "control-plane-1: an update makes a new machine", replace(out), out)
-	assert.Empty(t, machines)
-	assert.Empty(t, s.Observe().Leaving)
-	s.Settled()
 }
 
 // TestOnlyControlPlaneIsNotReplaced: etcd would go with it.

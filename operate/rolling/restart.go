@@ -8,6 +8,7 @@ import (
 
 	"github.com/inferadb/infra/operate/clients"
 	"github.com/inferadb/infra/operate/drain"
+	"github.com/inferadb/infra/operate/lock"
 	"github.com/inferadb/infra/operate/observe"
 	"github.com/inferadb/infra/operate/progress"
 	"github.com/siderolabs/talos/pkg/machinery/api/machine"
@@ -34,6 +35,12 @@ func (r *Run) PrepareRestart(
 	o *observe.Observation,
 	n *observe.Node,
 ) (*observe.Observation, error) {
+	// The node is whole, so the note is left over. With the cordon, the gates would take it for one that leaves.
+	if o.Leaving[n.Name] != "" && !o.IsLeaving(n) {
+		if err := lock.Note(ctx, r.Op.Kubernetes, observe.LeavingPrefix+n.Name, ""); err != nil {
+			return nil, fmt.Errorf("the lock keeps an old note that it leaves: %s", clients.Reason(err))
+		}
+	}
 	if err := r.empty(ctx, o, n); err != nil {
 		return nil, err
 	}
