@@ -123,7 +123,7 @@ func TestLongGoWithTheModuleOfARepository(t *testing.T) {
 	runIn(t, project, "go", "mod", "edit", "-droprequire="+name, "-dropreplace="+name)
 	runIn(t, project, "go", "get", "-tool", name+"/cmd/infra@"+runIn(t, repository, "git", "rev-parse", "HEAD"))
 	t.Cleanup(func() { os.RemoveAll(runIn(t, project, "go", "list", "-m", "-f", "{{.Dir}}", name)) })
-	program := readSections(t, filepath.Join("docs", "component.md"))["Go"][0].text
+	program := readSections(t, filepath.Join("docs", "component.md"))["Go"][1].text
 	write := func(text string) {
 		require.NoError(t, os.WriteFile(filepath.Join(project, "main.go"), []byte(text), 0o600))
 	}
