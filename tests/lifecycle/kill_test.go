@@ -143,6 +143,8 @@ func (s *stack) resolvePending() string {
 		if unknown := s.unknown(token); len(unknown) > 0 {
 			require.Len(s.t, unknown, 1, key)
 			there = unknown[0]
+		} else if token == "digitalocean:index/vpc:Vpc" && strings.HasSuffix(key, "-default") {
+			there = id // The simulator lists it as the account's. `resolve` fails if it is not there.
 		}
 		if said {
 			assert.Equal(s.t, there, id, key)

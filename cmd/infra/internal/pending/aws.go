@@ -103,8 +103,11 @@ var _ = register(map[string]lookup{
 	"aws:autoscaling/lifecycleHook:LifecycleHook": again(overwrites),
 	"aws:autoscaling/policy:Policy":               again(overwrites),
 	"aws:cloudwatch/eventRule:EventRule":          again(overwrites),
-	"aws:cloudwatch/eventTarget:EventTarget":      again(overwrites),
-	"aws:cloudwatch/metricAlarm:MetricAlarm":      again(overwrites),
+	// Pulumi names a target at random, so the next one would be a second, and AWS deletes no rule that has a target.
+	// https://github.com/pulumi/pulumi-aws/blob/v6.83.0/provider/resources.go (aws_cloudwatch_event_target)
+	"aws:cloudwatch/eventTarget:EventTarget": {Remove: "aws events remove-targets --region {region} --rule {rule} " +
+		"--ids {targetId}"},
+	"aws:cloudwatch/metricAlarm:MetricAlarm": again(overwrites),
 	"aws:cloudwatch/logGroup:LogGroup": aws("logs describe-log-groups --log-group-name-prefix {name}",
 		"logGroups[].logGroupName").called(),
 	"aws:ebs/encryptionByDefault:EncryptionByDefault": again(overwrites),

@@ -1,7 +1,5 @@
 package pending
 
-import ()
-
 // doctl finds by name in a list.
 func doctl(list string) lookup {
 	return lookup{Look: "doctl " + list + " --format ID,Name --no-header | grep ' {name}$'"}
@@ -22,5 +20,5 @@ var _ = register(map[string]lookup{
 	"digitalocean:index/customImage:CustomImage": doctl("compute image list-user"),
 	"digitalocean:index/droplet:Droplet": doctl("compute droplet list").schema(1).
 		by("digitalocean:index/getDroplets:getDroplets", "droplets.id", byKey),
-	"digitalocean:index/tag:Tag": again("the same tag is handed out again"),
+	"digitalocean:index/tag:Tag": lookup{Look: "doctl compute tag get {name} --format Name --no-header"}.called(),
 })

@@ -68,10 +68,11 @@ func ShowPending(c *cobra.Command, s *state.State) error {
 }
 
 // canBeFound reports whether the provider can say by itself what the cloud has. What replaces another resource is left
-// to the person: both may have the same name.
+// to the person: both may have the same name. So is an id that does not follow from the inputs alone.
 func (c Creation) canBeFound() bool {
 	l := Lookups[string(c.Type)]
-	return !c.Replaces && c.Provider.URN != "" && (l.ask.function != "" || l.id != "")
+	hasID := l.id != "" && !strings.Contains(l.id, cli.FoundName)
+	return !c.Replaces && c.Provider.URN != "" && (l.ask.function != "" || hasID)
 }
 
 // find asks a provider. What the state has already is another resource of the same name.
