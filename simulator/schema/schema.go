@@ -51,7 +51,8 @@ type Resource struct {
 	Global bool `json:"global,omitempty"`
 	// Account marks a setting of the account, which all its users share. It is not counted by --expect-empty.
 	Account bool `json:"account,omitempty"`
-	// Shared resources are handed out again when they are created twice.
+	// Shared resources are handed out again when they are created twice, or written over, as a queue's policy is:
+	// https://github.com/hashicorp/terraform-provider-aws/blob/v5.100.0/internal/service/sqs/queue_policy.go
 	Shared bool `json:"shared,omitempty"`
 	// StateOnly resources exist only in the Pulumi state: reading one returns what the state has, deleting one does
 	// nothing, and importing one fails.
