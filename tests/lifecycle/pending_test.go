@@ -69,7 +69,8 @@ func TestAMachineIsMadeOnce(t *testing.T) {
 
 // leftToAPerson are the types that no function of a provider finds: the report has a command for each.
 var leftToAPerson = map[string][]string{
-	"aws":          {"aws:ec2/route:Route", "aws:ec2/routeTableAssociation:RouteTableAssociation", "aws:kms/key:Key"},
+	"aws": {"aws:ec2/route:Route", "aws:ec2/routeTableAssociation:RouteTableAssociation", "aws:kms/key:Key",
+		"aws:cloudwatch/eventTarget:EventTarget"},
 	"gcp":          {"gcp:compute/instanceGroupMembership:InstanceGroupMembership", "gcp:monitoring/alertPolicy:AlertPolicy"},
 	"digitalocean": {"digitalocean:index/customImage:CustomImage", "digitalocean:index/firewall:Firewall"},
 }
