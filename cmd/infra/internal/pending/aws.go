@@ -102,7 +102,7 @@ var _ = register(map[string]lookup{
 		"AutoScalingGroups[].AutoScalingGroupName").called(),
 	"aws:autoscaling/lifecycleHook:LifecycleHook": again(overwrites),
 	"aws:autoscaling/policy:Policy":               again(overwrites),
-	"aws:cloudwatch/eventRule:EventRule":          again(overwrites),
+	"aws:cloudwatch/eventRule:EventRule":          aws("events describe-rule --name {name}", "Name").called().schema(1),
 	// Pulumi names a target at random, so the next one would be a second, and AWS deletes no rule that has a target.
 	// https://github.com/pulumi/pulumi-aws/blob/v6.83.0/provider/resources.go (aws_cloudwatch_event_target)
 	"aws:cloudwatch/eventTarget:EventTarget": {Remove: "aws events remove-targets --region {region} --rule {rule} " +
@@ -114,7 +114,8 @@ var _ = register(map[string]lookup{
 	"aws:iam/role:Role": aws("iam get-role --role-name {name}", "Role.RoleName").called(),
 	"aws:iam/instanceProfile:InstanceProfile": aws("iam get-instance-profile --instance-profile-name {name}",
 		"InstanceProfile.InstanceProfileName").called(),
-	"aws:iam/rolePolicy:RolePolicy": again(overwrites),
+	"aws:iam/rolePolicy:RolePolicy": {id: "{role}:{name}",
+		Look: "aws iam get-role-policy --role-name {role} --policy-name {name} --query PolicyName --output text"},
 	"aws:iam/openIdConnectProvider:OpenIdConnectProvider": aws("resourcegroupstaggingapi get-resources "+
 		"--resource-type-filters iam:oidc-provider --tag-filters Key=Name,Values={tags.Name}",
 		"ResourceTagMappingList[].ResourceARN").
